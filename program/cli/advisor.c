@@ -6,6 +6,9 @@
 
 #include "cli/output.h"
 #include "cli/sweeper.h"
+#include "scenarios/loader/loader.h"
+#include "scenarios/loader/redact.h"
+#include "util/shell.h"
 
 static enum advise_status execute(void *context, struct campaign_many *campaign)
 {
@@ -51,6 +54,44 @@ run_sweep(void *context, const struct advise_job *job, const struct scenario_swe
     return c->shared.drained ? ADVISE_INTERRUPTED : ADVISE_OK;
 }
 
+// A sweep of a job and `play` have the advice of `advise`, which is the quickest way to repeat it.
+static const char *describe_command(struct cli_advisor *advisor)
+{
+    const struct cli_arguments *arguments = advisor->shared.arguments;
+    const char *name = advisor->has_sweep_file ? "sweep" : "advise";
+    const char *shared = "config|overlay|set|seed|longest-pause|accept";
+    const char *own = "jobs|deadline|rate|period|slot-price|runs|no-tune|fixes|failure";
+    struct results_text *text = &advisor->shared.overrides.advice_command;
+
+    if (text->size > 0) {
+        return results_text_string(text);
+    }
+    results_text_format(text, "recoup %s", name);
+    for (uint32_t i = 0; i < arguments->n_words; i++) {
+        results_text_char(text, ' ');
+        results_shell_file(text, arguments->words[i]);
+    }
+    for (const struct cli_given *given = arguments->given;
+         given < arguments->given + arguments->n_given; given++) {
+        const char *option = arguments->command->options[given->option].name;
+
+        if (scenario_choice_index(shared, option, false) < 0 &&
+            (strcmp(arguments->command->name, name) != 0 ||
+             scenario_choice_index(own, option, false) < 0)) {
+            continue;
+        }
+        results_text_format(text, " --%s", option);
+        if (strcmp(option, "set") == 0) {
+            results_text_char(text, ' ');
+            scenario_set_quote(text, given->value);
+        } else if (strcmp(option, "no-tune") != 0) {
+            results_text_char(text, ' ');
+            results_shell_word(text, given->value);
+        }
+    }
+    return results_text_string(text);
+}
+
 struct advise_input cli_advisor_input(struct cli_advisor *advisor)
 {
     const struct cli_job *job = &advisor->shared.overrides.job;
@@ -70,6 +111,8 @@ struct advise_input cli_advisor_input(struct cli_advisor *advisor)
         .tunes = tunes,
         .wants_details = cli_arguments_value(advisor->shared.arguments, "verbose") != NULL ||
                          cli_arguments_is(advisor->shared.arguments, "format", "json"),
+        .wants_gains = cli_arguments_value(advisor->shared.arguments, "verbose") != NULL,
+        .command = describe_command(advisor),
         .accepts_duplicates = cli_arguments_value(advisor->shared.arguments, "accept") != NULL,
         .stored = advisor->trials != NULL ? &advisor->trials->stored : NULL,
         .version = RECOUP_VERSION,

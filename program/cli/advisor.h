@@ -21,6 +21,7 @@ struct cli_advisor {
     struct cli_many shared;
     struct cli_trials *trials; // borrowed; NULL unless the command keeps them
     int code;                  // of the last campaign
+    bool has_sweep_file;       // in place of a job
     char today[CLI_DATE_SIZE];
 };
 

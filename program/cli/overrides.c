@@ -103,6 +103,7 @@ void cli_overrides_release(struct cli_overrides *overrides)
     cli_job_release(&overrides->job);
     hazard_overrides_release(&overrides->sets);
     results_text_release(&overrides->config_words);
+    results_text_release(&overrides->advice_command);
     free(overrides->faults);
     memset(overrides, 0, sizeof(*overrides));
 }

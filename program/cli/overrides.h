@@ -28,6 +28,7 @@ struct cli_overrides { // must not be moved
     const char **faults;
     struct scenario_failure failure;  // has the pause even without --failure
     struct results_text config_words; // " --config FILE --overlay FILE" as given, or empty
+    struct results_text advice_command; // as in struct advise_input, once it is needed
 };
 
 // Returns CLI_DONE, or another code after a message. To be released in both cases.

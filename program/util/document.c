@@ -148,7 +148,8 @@ static void print_block(const struct document_block *block, struct results_page 
 
 static bool follows_closely(enum document_kind previous, enum document_kind next)
 {
-    return previous == DOCUMENT_LEAD || (previous == DOCUMENT_NOTE && next == DOCUMENT_NOTE) ||
+    return previous == DOCUMENT_LEAD || next == DOCUMENT_COMMAND ||
+           (next == DOCUMENT_NOTE && (previous == next || previous == DOCUMENT_COMMAND)) ||
            (next == DOCUMENT_WARNING && (previous == DOCUMENT_ANSWER || previous == next));
 }
 

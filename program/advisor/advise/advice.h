@@ -7,8 +7,10 @@
 #ifndef RECOUP_ADVISOR_ADVISE_ADVICE_H
 #define RECOUP_ADVISOR_ADVISE_ADVICE_H
 
+#include "advisor/advise/damage.h"
 #include "advisor/advise/experiments/monthly.h"
 #include "advisor/advise/experiments/trial.h"
+#include "advisor/advise/gains.h"
 #include "advisor/advise/timeout_options.h"
 #include "results/recommend/choice/choose.h"
 #include "results/recommend/choice/prefer.h"
@@ -43,6 +45,7 @@ struct advice_row {
     struct choice_cell cells[SCENARIO_FAILURE_COUNT]; // whatever the user accepts
     double lost_ns[SCENARIO_FAILURE_COUNT], delay_ns[SCENARIO_FAILURE_COUNT]; // means
     double slowdown;
+    struct advice_damage damage;
     struct advise_monthly month; // of a row that the user can choose; it has no runs without rates
     enum choice_step step;
     enum scenario_failure_type failure; // under which the step has ruled the row out
@@ -142,6 +145,7 @@ struct advice {
     struct advice_remedy remedies[ADVICE_REMEDIES_MAX]; // by the delay that remains
     uint32_t n_remedies;
     struct advice_loss loss;
+    struct advice_gains gains;
 };
 
 // --- the steps, in order -------------------------------------------------------------------------

@@ -43,6 +43,9 @@ enum advise_status advice_find(struct advice *advice, const struct advise_input 
         advice_review_runs(advice);
         advice_find_alternatives(advice);
     }
+    if (input->wants_gains) {
+        advice_measure_gains(&advice->job, &advice->plan, &advice->gains);
+    }
     for (enum advice_row_id id = 0; id < ADVICE_ROWS; id++) {
         if (id == advice->chosen || advice_offers_row(advice, id)) {
             advice->rows[id].month = advice_estimate_month(

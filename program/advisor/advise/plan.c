@@ -67,7 +67,10 @@ static void disable_recovery(const struct hazard_context *context, struct hazard
     }
     if (hazard_recovers(&check)) {
         hazard_disable_recovery(&check);
-        hazard_cost(&removal.fix, "This job is safer, or loses less work, if it starts over.");
+        hazard_cost(&removal.fix, "%s",
+                    hazard_job_has(&context->job, JOB_COMMITTER)
+                        ? "Starts over, because a recovery can duplicate rows (SINK-TWICE)."
+                        : "This job is safer, or loses less work, if it starts over.");
         hazard_report_add(plan, &removal);
     }
 }

@@ -123,6 +123,10 @@ void advice_review_plan(struct advice *advice)
 {
     const struct hazard_context context = advice_context_with_plan(advice);
 
+    for (struct advice_row *row = advice->rows; row < advice->rows + ADVICE_ROWS; row++) {
+        row->damage = advice_measure_damage(
+            &advice->job, &(struct advise_variant){.plan = &row->plan}, &row->trials);
+    }
     note_added_wrong_output(advice);
     for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
         hazard_report_add(&advice->changes, &advice->plan.findings[i]);

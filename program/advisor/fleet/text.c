@@ -35,7 +35,9 @@ static void print_headline(const struct fleet_answer *a, struct results_page *pa
     struct document document = {0};
 
     advice_add_answer(a->advice, results_text_string(&subject), &document);
+    advice_add_failures(a->advice, &document);
     advice_add_choices(a->advice, &document);
+    advice_add_decision(a->advice, &document);
     print_part(&document, page);
     results_text_release(&subject);
 }
@@ -246,6 +248,7 @@ void fleet_text(const struct fleet_answer *a, const struct results_style *style,
     fleet_print_exceptions(a, &page);
     print_contributions(a, &page);
     print_harms(a, &page);
+    advice_add_offers(a->advice, &document);
     advice_add_notes(a->advice, &document);
     advice_add_next(false, &document);
     print_part(&document, &page);

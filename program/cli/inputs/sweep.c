@@ -34,6 +34,7 @@ static int add_advised_fixes(struct cli_advisor *advisor, struct advice_sweep_jo
 {
     struct results_text plan = {0};
 
+    advisor->has_sweep_file = true;
     advice_plan_sweep(advised, sweep, cli_advisor_input(advisor));
     int code = cli_advisor_check(advisor, &advised->advice.job);
     if (code == CLI_DONE) {

@@ -23,7 +23,7 @@ struct printer {
     struct results_text *instruction, *code; // of the snippet that is being written
     hazard_part_sink *sink;
     void *sink_context;
-    bool is_brief; // a comment has only the rule and the cost
+    enum hazard_comments comments;
 };
 
 // Passes on the snippet if it has any code, and starts the next one.
@@ -114,29 +114,45 @@ static const struct hazard *find_suppression(const struct hazard_context *contex
     }
     if (cause->rules_out_recovery || is_duplicates) {
         (void)snprintf(reason, HAZARD_VALUE_SIZE, "job recovery would bring in %s", cause->name);
+    } else if (hazard_job_has(&context->job, JOB_COMMITTER)) {
+        (void)snprintf(reason, HAZARD_VALUE_SIZE, "a recovery can duplicate rows");
     } else {
-        (void)snprintf(reason, HAZARD_VALUE_SIZE, "the job does better without recovery");
+        (void)snprintf(reason, HAZARD_VALUE_SIZE, "starting over is better");
     }
     return brings_recovery_off(context, finding) ? hazard_find("RECOVERY-OFF") : NULL;
+}
+
+bool hazard_allowance_text(const struct hazard_context *context, const struct hazard *rule,
+                           const char *reason, char text[HAZARD_TEXT_SIZE])
+{
+    const struct config_block *block = main_block(context);
+    if ((block != NULL && block->style == CONFIG_STYLE_JSON) || context->today == NULL) {
+        return false;
+    }
+    char *month = NULL;
+    long year = strtol(context->today, &month, 10);
+    (void)snprintf(text, HAZARD_TEXT_SIZE, "%s recoup: allow %s until %ld%.3s-01, %s",
+                   block != NULL && block->style == CONFIG_STYLE_SQL ? "--" : "#", rule->name,
+                   year + 1, month, reason);
+    return true;
+}
+
+const char *hazard_allowance_path(const struct hazard_context *context)
+{
+    const struct config_block *block = main_block(context);
+    return block != NULL ? hazard_path(context, block) : context->config_path;
 }
 
 const struct hazard *hazard_suppression_text(const struct hazard_context *context,
                                              const struct hazard_finding *finding,
                                              char text[HAZARD_TEXT_SIZE])
 {
-    const struct config_block *block = main_block(context);
     char reason[HAZARD_VALUE_SIZE];
     const struct hazard *rule = find_suppression(context, finding, reason);
-    if (rule == NULL || block == NULL || block->style == CONFIG_STYLE_JSON ||
-        context->today == NULL) {
-        return NULL;
-    }
-    char *month = NULL;
-    long year = strtol(context->today, &month, 10);
-    (void)snprintf(text, HAZARD_TEXT_SIZE, "%s recoup: allow %s until %ld%.3s-01, %s",
-                   block->style == CONFIG_STYLE_SQL ? "--" : "#", rule->name, year + 1, month,
-                   reason);
-    return rule;
+    return rule != NULL && main_block(context) != NULL &&
+                   hazard_allowance_text(context, rule, reason, text)
+               ? rule
+               : NULL;
 }
 
 static void print_line(const struct printer *p, uint32_t indent, const char *line)
@@ -344,17 +360,32 @@ void hazard_print_comment(const struct hazard_finding *finding, uint32_t indent,
 static void print_comment(const struct printer *p, const struct hazard_finding *finding,
                           uint32_t indent)
 {
-    struct results_text checks = {0};
+    const char *cost = finding->fix.cost;
+    struct results_text purpose = {0};
+    struct results_text brief = {0};
 
-    if (!p->is_brief) {
-        hazard_print_comment(finding, indent, p->code);
-        return;
+    hazard_print_purpose(finding, &purpose);
+    const char *all = results_text_string(&purpose);
+    const char *label = strstr(all, HAZARD_COST_LABEL);
+
+    if (p->comments == HAZARD_COMMENTS_ALL) {
+        results_text_add(&brief, all);
+    } else if (p->comments == HAZARD_COMMENTS_COSTS && label != NULL) {
+        results_text_add(&brief, label);
+    } else {
+        // Nothing else on a short screen explains that option.
+        if (strstr(cost, HAZARD_SHORT_FLUSH_COST) != NULL) {
+            results_text_format(&brief, "The shorter flush interval keeps hangs rare. (%s)",
+                                finding->hazard->name);
+        }
+        print_checks(cost, &brief);
     }
-    print_checks(finding->fix.cost, &checks);
-    if (checks.size > 0) {
-        print_as_comment(results_text_string(&checks) + 1, indent, p->code);
+    if (brief.size > 0) {
+        all = results_text_string(&brief);
+        print_as_comment(all + (all[0] == '\n'), indent, p->code);
     }
-    results_text_release(&checks);
+    results_text_release(&brief);
+    results_text_release(&purpose);
 }
 
 static bool can_comment(const struct config_block *block)
@@ -673,10 +704,22 @@ static void remark_on_hidden_jvm_options(const struct printer *p, const struct c
 
 static void remark_on_output(const struct printer *p)
 {
+    static const char only_sink[] = "(SINK-TWICE).";
     struct results_text verdict = {0};
     if (hazard_plan_needs_verdict(p->context, p->plan)) {
         hazard_describe_verdict(p->context, p->plan, &verdict);
-        remark(p, results_text_string(&verdict));
+    }
+    const char *words = results_text_string(&verdict);
+    const char *rules = strchr(words, '(');
+
+    // A short screen of advice has the figures of that rule instead.
+    if (p->comments != HAZARD_COMMENTS_ALL && hazard_can_duplicate(&p->context->job) &&
+        rules != NULL && strncmp(rules, only_sink, strlen(only_sink)) == 0) {
+        words = rules + strlen(only_sink);
+        words += strspn(words, " ");
+    }
+    if (words[0] != '\0') {
+        remark(p, words);
     }
     results_text_release(&verdict);
 }
@@ -705,11 +748,12 @@ static void print_reasons(const struct printer *p)
 }
 
 void hazard_describe_changes(const struct hazard_context *context, const struct hazard_report *plan,
-                             bool is_brief, hazard_part_sink *sink, void *sink_context)
+                             enum hazard_comments comments, hazard_part_sink *sink,
+                             void *sink_context)
 {
     struct results_text instruction = {0};
     struct results_text code = {0};
-    const struct printer p = {context, plan, &instruction, &code, sink, sink_context, is_brief};
+    const struct printer p = {context, plan, &instruction, &code, sink, sink_context, comments};
     bool has_placeholder = false;
     // Replacements come first, because additions would shift their line numbers.
     for (struct cursor at = {0}; next_option(plan, &at);) {
@@ -780,5 +824,5 @@ void hazard_print_changes(const struct hazard_context *context, const struct haz
                           struct results_page *page)
 {
     struct terminal terminal = {.page = page};
-    hazard_describe_changes(context, plan, false, print_part, &terminal);
+    hazard_describe_changes(context, plan, HAZARD_COMMENTS_ALL, print_part, &terminal);
 }

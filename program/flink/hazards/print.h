@@ -61,10 +61,15 @@ enum hazard_part {
 // Receives the parts of a plan's text in order. `label` is NULL except for a reason.
 typedef void hazard_part_sink(void *context, enum hazard_part part, const char *label,
                               const char *text);
-// Passes on what hazard_print_changes prints. With `is_brief`, the comment of a fix has only what
-// the user must check.
+enum hazard_comments {      // what the comment of a fix has
+    HAZARD_COMMENTS_CHECKS, // only what the user must check
+    HAZARD_COMMENTS_COSTS,  // also its cost
+    HAZARD_COMMENTS_ALL     // also its purpose
+};
+// Passes on what hazard_print_changes prints, with such comments.
 void hazard_describe_changes(const struct hazard_context *context, const struct hazard_report *plan,
-                             bool is_brief, hazard_part_sink *sink, void *sink_context);
+                             enum hazard_comments comments, hazard_part_sink *sink,
+                             void *sink_context);
 // Prints the options of a plan by place, ready to paste, with a line of cost for each rule. A
 // verbose page also gets the reasons. A finding with an exemption gets a comment that suppresses
 // it. One with a fix for the job alone does not, because nothing shows that the jobs have the fix.
@@ -76,6 +81,11 @@ void hazard_print_changes(const struct hazard_context *context, const struct haz
 const struct hazard *hazard_suppression_text(const struct hazard_context *context,
                                              const struct hazard_finding *finding,
                                              char text[HAZARD_TEXT_SIZE]);
+// Writes such a comment for any rule. Returns false if the file cannot contain comments.
+bool hazard_allowance_text(const struct hazard_context *context, const struct hazard *rule,
+                           const char *reason, char text[HAZARD_TEXT_SIZE]);
+// The file that it belongs in.
+const char *hazard_allowance_path(const struct hazard_context *context);
 
 // Names the version of Flink that a plan needs, if neither the file nor a scenario states one.
 void hazard_print_assumed_version(const struct hazard_context *context,

@@ -26,6 +26,7 @@ enum {
     IS_WRONG,
     LACKS_ROWS,
     IS_HIT,
+    DAMAGED,
     BUSY,
     HAS_COSTS,
     FIRST_COST
@@ -61,6 +62,7 @@ static void encode_run(const struct results_observation *run, unsigned char *byt
                              [IS_WRONG] = run->has_wrong_output,
                              [LACKS_ROWS] = run->lacks_rows,
                              [IS_HIT] = run->is_hit,
+                             [DAMAGED] = run->damaged,
                              [BUSY] = (uint64_t)run->busy_ns};
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         words[HAS_COSTS] |= (uint64_t)run->has_cost[cost] << cost;
@@ -89,6 +91,7 @@ static bool decode_run(const unsigned char *bytes, struct results_observation *r
                                         .has_wrong_output = words[IS_WRONG] != 0,
                                         .lacks_rows = words[LACKS_ROWS] != 0,
                                         .is_hit = words[IS_HIT] != 0,
+                                        .damaged = (uint32_t)words[DAMAGED],
                                         .busy_ns = (int64_t)words[BUSY]};
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         run->has_cost[cost] = (words[HAS_COSTS] >> cost & 1) != 0;

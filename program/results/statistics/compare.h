@@ -21,6 +21,7 @@ struct results_observation {
     bool has_wrong_output;       // also of a failed or hung run; see model_has_wrong_output
     bool lacks_rows;             // otherwise wrong output consists of duplicates
     bool is_hit;                 // by a failure of a history
+    uint32_t damaged;            // the subtasks or splits whose rows are wrong
     int64_t busy_ns;             // the slot time of all attempts
     bool has_cost[RESULTS_COST_COUNT];
     int64_t costs[RESULTS_COST_COUNT];

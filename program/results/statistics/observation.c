@@ -6,15 +6,20 @@
 
 struct results_observation results_observe(const struct results_record *record, uint64_t seed)
 {
+    const struct results_value *values = record->facts.values;
     struct results_observation run = {.seed = seed,
                                       .position = record->position,
                                       .outcome = results_record_outcome(record),
                                       .cause = record->facts.diagnosis.root};
 
-    run.busy_ns = record->facts.values[RESULTS_COLUMN_job_busy_ns].value;
-    run.has_wrong_output = record->facts.values[RESULTS_COLUMN_job_wrong_output].value > 0;
-    run.lacks_rows = record->facts.values[RESULTS_COLUMN_job_splits_missing].value > 0;
-    run.is_hit = record->facts.values[RESULTS_COLUMN_history_failures].value > 0;
+    run.busy_ns = values[RESULTS_COLUMN_job_busy_ns].value;
+    run.has_wrong_output = values[RESULTS_COLUMN_job_wrong_output].value > 0;
+    run.lacks_rows = values[RESULTS_COLUMN_job_splits_missing].value > 0;
+    run.damaged =
+        (uint32_t)(run.lacks_rows ? values[RESULTS_COLUMN_job_splits_missing].value
+                                  : values[RESULTS_COLUMN_job_tasks_duplicated].value +
+                                        values[RESULTS_COLUMN_job_leftover_writers].value);
+    run.is_hit = values[RESULTS_COLUMN_history_failures].value > 0;
     for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         run.has_cost[cost] = results_record_cost(record, (enum results_cost)cost, &run.costs[cost]);
     }

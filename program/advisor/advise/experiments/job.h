@@ -42,6 +42,8 @@ struct advise_input { // everything is borrowed
     uint32_t n_vary;
     bool tunes;
     bool wants_details;            // the alternatives, and the causes of the remaining risks
+    bool wants_gains;              // of each fix
+    const char *command;           // that repeats the advice, for a screen to add options to
     bool accepts_duplicates;       // as in struct hazard_context
     bool keeps_profile;            // a hardened scenario is not replaced by Flink
     struct results_trials *stored; // trials to reuse and to add to; may be NULL

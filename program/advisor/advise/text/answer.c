@@ -3,42 +3,18 @@
 // The first lines of the advice: what to do, what that gains and costs, and what still goes wrong.
 #include <inttypes.h>
 #include <math.h>
-#include <stdio.h>
+#include <string.h>
 
 #include "advisor/advise/text/text.h"
+#include "advisor/advise/text/words.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/print.h"
 #include "results/run/cut_off.h"
 #include "util/shown.h"
 
 #define NONE SCENARIO_FAILURE_NONE
-#define DELAY RESULTS_COST_EFFECTIVE_DELAY
-#define TYPES_NAMED_MAX 1u
-
-struct share {
-    char text[16];
-};
-
-// A share that is not zero never reads as zero.
-static struct share share_of(double share)
-{
-    struct share words;
-
-    (void)snprintf(words.text, sizeof(words.text), "%.*f%%", share > 0 && share < 0.095 ? 1 : 0,
-                   share > 0 ? fmax(0.1, 100 * share) : 0);
-    return words;
-}
-
-static const struct choice_cell *cell_of(const struct advice *advice, enum advice_row_id id,
-                                         enum scenario_failure_type type)
-{
-    return &advice->rows[id].cells[type];
-}
-
-static double share_in(const struct choice_cell *cell, bool is_wrong)
-{
-    return choice_share(cell, is_wrong ? cell->wrong : cell->failed);
-}
+#define MOST_RUNS 0.5
+#define ANSWER_SIZE_MAX 370u // of five lines
 
 // --- what to do ----------------------------------------------------------------------------------
 
@@ -49,14 +25,8 @@ static void describe_action(const struct advice *advice, struct results_text *te
         hazard_recovers(&(struct hazard_check){.context = &advice->job.context}) &&
         !hazard_recovers(&(struct hazard_check){.context = &context});
     const bool tunes = advice_has_tuning(advice) && advice->plan.n_findings > 0;
-    uint32_t n_fixes = 0;
+    const uint32_t n_fixes = advice_count_fixes(&advice->plan);
 
-    for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
-        const struct hazard_finding *finding = &advice->plan.findings[i];
-
-        n_fixes += finding->hazard != hazard_find("TUNING") &&
-                   hazard_plan_keeps(&advice->plan, &finding->fix);
-    }
     if (n_fixes > 0) {
         results_text_format(text, "Apply %" PRIu32 " fix%s", n_fixes, n_fixes == 1 ? "" : "es");
     }
@@ -68,89 +38,73 @@ static void describe_action(const struct advice *advice, struct results_text *te
     results_text_add(text, advice->plan.n_findings > 0 ? "." : "Keep the current options.");
 }
 
-static double mean_share(const struct advice *advice, enum advice_row_id id, bool is_wrong)
+static void describe_today(const struct advice *advice, const char *subject,
+                           struct results_text *text)
 {
-    double sum = 0;
-    uint32_t n = 0;
+    const unsigned often = advice_find_types(advice, ADVICE_AS_WRITTEN, ADVICE_FAILED, MOST_RUNS);
+    const unsigned ever = advice_find_types(advice, ADVICE_AS_WRITTEN, ADVICE_FAILED, 0);
+    const unsigned notably = advice_find_types(advice, ADVICE_AS_WRITTEN, ADVICE_FAILED, 0.05);
+    const unsigned always = advice_find_types(advice, ADVICE_AS_WRITTEN, ADVICE_FAILED, 0.95);
 
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        sum += advice_has_type(advice, type) ? share_in(cell_of(advice, id, type), is_wrong) : 0;
-        n += advice_has_type(advice, type);
+    if (ever == 0) {
+        return;
     }
-    return n > 0 ? sum / n : 0;
+    results_text_add(text, " Today, ");
+    results_shown(text, subject);
+    results_text_add(text, often == 0        ? " can fail "
+                           : often == always ? " fails "
+                                             : " mostly fails ");
+    advice_describe_types(advice, often != 0 ? often : ever, text);
+    results_text_add(text, often != 0 && often != notably ? ", and sometimes after others." : ".");
 }
 
-static void describe_gain(const struct advice *advice, const char *subject,
-                          struct results_text *text)
+static void describe_decision(const struct advice *advice, const char *subject,
+                              struct results_text *text)
 {
-    const enum results_cost lost = RESULTS_COST_LOST_WORK;
-    const struct advice_effect *crash = &advice->effects[SCENARIO_FAILURE_KILLED];
-    const double before = mean_share(advice, ADVICE_AS_WRITTEN, false);
-    const double after = mean_share(advice, advice->chosen, false);
-    const double wrong_before = mean_share(advice, ADVICE_AS_WRITTEN, true);
-    const double wrong_after = mean_share(advice, advice->chosen, true);
-    const struct results_difference *delay = &crash->change.costs[DELAY];
-    // A job that never finishes loses little work only because it does little.
-    const bool compares = crash->change.costs[lost].clear && advice_duration_ns(advice) > 0;
-    const double old_ns = crash->current.costs[lost].mean;
-    const double new_ns = crash->recommended.costs[lost].mean;
-    const struct util_unit unit = advice_work_unit(advice);
+    results_text_add(text, "Decide whether the job may finish with duplicate rows.");
+    describe_today(advice, subject, text);
+    results_text_add(text, " Fixes would keep it running, but it could then repeat rows, and no "
+                           "failure would alert you (SINK-TWICE). Both choices follow below.");
+}
 
-    if (before > after) {
-        // A monthly table has other shares.
-        results_text_add(text, advice->rows[ADVICE_AS_WRITTEN].month.runs > 0
-                                   ? " Across all failure types, failed runs of "
-                                   : " Failed runs of ");
-        results_shown(text, subject);
-        results_text_format(text, " then fall from %s to %s.", share_of(before).text,
-                            share_of(after).text);
-    } else if (wrong_before > wrong_after &&
-               strcmp(share_of(wrong_before).text, share_of(wrong_after).text) == 0) {
-        results_text_format(text, " Wrong output stays at %s of the runs.",
-                            share_of(wrong_after).text);
-    } else if (wrong_before > wrong_after) {
-        results_text_format(text, " Wrong output then falls from %s to %s of the runs.",
-                            share_of(wrong_before).text, share_of(wrong_after).text);
-    }
-    results_text_format(
-        text, " A JobManager crash %sloses %s of work",
-        advice->plan.n_findings > 0 && before <= after && wrong_before <= wrong_after ? "then "
-                                                                                      : "",
-        util_estimate_in(NULL, unit, new_ns, (double)NAN).text);
-    if (compares) {
-        results_text_format(text, " instead of %s",
-                            util_estimate_in(NULL, unit, old_ns, (double)NAN).text);
-    }
-    // More lost work needs its reason.
-    if (compares && new_ns > old_ns && delay->clear && delay->mean < 0) {
-        results_text_format(text, ", but delays the job by %s instead of %s",
-                            results_mean(NULL, DELAY, &crash->recommended.costs[DELAY]).text,
-                            results_mean(NULL, DELAY, &crash->current.costs[DELAY]).text);
+static void describe_gain(const struct advice *advice, struct results_text *text)
+{
+    const struct advice_effect *crash = &advice->effects[SCENARIO_FAILURE_KILLED];
+    const struct results_difference *lost = &crash->change.costs[RESULTS_COST_LOST_WORK];
+    const struct util_unit unit = advice_work_unit(advice);
+    const struct advice_words before =
+        advice_amount(unit, advice->rows[ADVICE_AS_WRITTEN].lost_ns[SCENARIO_FAILURE_KILLED]);
+    const struct advice_words after =
+        advice_amount(unit, advice->rows[advice->chosen].lost_ns[SCENARIO_FAILURE_KILLED]);
+
+    results_text_format(text, " A JobManager crash %sloses %s of work",
+                        advice->plan.n_findings > 0 ? "then " : "", after.text);
+    // A job that never finishes loses little work only because it does little.
+    if (lost->clear && advice_duration_ns(advice) > 0 && strcmp(before.text, after.text) != 0) {
+        results_text_format(text, " instead of %s", before.text);
     }
     results_text_char(text, '.');
 }
 
-// A job that fails early seems quick, so only a type without fewer failures counts.
 static void describe_cost(const struct advice *advice, struct results_text *text)
 {
+    const double *before_ns = advice->rows[ADVICE_AS_WRITTEN].delay_ns;
+    const double *after_ns = advice->rows[advice->chosen].delay_ns;
+    const struct util_unit unit = advice_delay_unit(advice);
     enum scenario_failure_type worst = NONE;
     double worst_ns = 0;
-    char time[RESULTS_UNITS_SIZE];
 
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        const struct results_difference *delay = &advice->effects[type].change.costs[DELAY];
-
-        if (advice_has_type(advice, type) && delay->clear && delay->mean > worst_ns &&
-            cell_of(advice, advice->chosen, type)->failed >=
-                cell_of(advice, ADVICE_AS_WRITTEN, type)->failed) {
+        if (advice_adds_delay(advice, type) && after_ns[type] - before_ns[type] > worst_ns) {
             worst = type;
-            worst_ns = delay->mean;
+            worst_ns = after_ns[type] - before_ns[type];
         }
     }
-    if (worst != NONE && worst_ns >= NS_PER_S) {
-        results_text_format(text, " The cost is %s more delay %s.",
-                            results_duration(time, llround(worst_ns / NS_PER_S) * NS_PER_S),
-                            scenario_failure_occasion(worst).text);
+    if (worst != NONE) {
+        results_text_format(text, " The delay %s rises from %s to %s.",
+                            scenario_failure_occasion(worst).text,
+                            advice_number(before_ns[worst] / unit.size).text,
+                            advice_amount(unit, after_ns[worst]).text);
     }
 }
 
@@ -177,35 +131,71 @@ static void describe_cause(const struct results_outcomes *outcomes, bool is_wron
     }
 }
 
-// Names the type with the largest share, and counts the others.
-static void describe_remaining(const struct advice *advice, bool is_wrong,
-                               struct results_text *text)
+static void describe_remaining_failures(const struct advice *advice, struct results_text *text)
 {
-    enum scenario_failure_type worst = NONE;
-    double largest = 0;
-    uint32_t n_types = 0;
+    const unsigned types = advice_find_types(advice, advice->chosen, ADVICE_FAILED, 0);
+    const enum scenario_failure_type worst =
+        advice_find_largest(advice, advice->chosen, ADVICE_FAILED);
 
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        const double share = share_in(cell_of(advice, advice->chosen, type), is_wrong);
+    if (types == 0) {
+        const bool has_failed = advice_find_types(advice, ADVICE_AS_WRITTEN, ADVICE_FAILED, 0) != 0;
 
-        n_types += advice_has_type(advice, type) && share > 0;
-        if (advice_has_type(advice, type) && share > largest) {
-            worst = type;
-            largest = share;
-        }
-    }
-    if (n_types == 0) {
+        results_text_add(text, has_failed ? " With these options, no run fails." : "");
         return;
     }
-    results_text_format(text, "%s%s of the runs still %s %s", text->size > 0 ? " " : "",
-                        share_of(largest).text, is_wrong ? "have wrong output" : "fail",
-                        scenario_failure_occasion(worst).text);
-    if (n_types > TYPES_NAMED_MAX) {
-        results_text_format(text, ", and some after %" PRIu32 " other failure type%s", n_types - 1,
-                            n_types > 2 ? "s" : "");
-    }
-    describe_cause(&advice->effects[worst].recommended.outcomes, is_wrong, text);
+    results_text_format(
+        text, " %s%s of the runs %sfail ", (types & (types - 1)) != 0 ? "Up to " : "",
+        advice_percent(advice_share(advice, advice->chosen, worst, ADVICE_FAILED)).text,
+        advice->plan.n_findings > 0 ? "still " : "");
+    advice_describe_types(advice, types, text);
+    describe_cause(&advice->effects[worst].recommended.outcomes, false, text);
     results_text_char(text, '.');
+}
+
+static bool has_right_choice(const struct advice *advice)
+{
+    for (enum advice_row_id id = 0; id <= ADVICE_CURRENT; id++) {
+        if (advice->rows[id].is_measured && advice_find_types(advice, id, ADVICE_WRONG, 0) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// The types under which the job finishes with wrong output where it has so far failed.
+static unsigned find_silenced(const struct advice *advice)
+{
+    unsigned types = 0;
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct choice_cell *before = &advice->rows[ADVICE_AS_WRITTEN].cells[type];
+        const struct choice_cell *after = &advice->rows[advice->chosen].cells[type];
+
+        if (advice_has_type(advice, type) && after->failed < before->failed &&
+            choice_share(after, after->silent) > 2 * choice_share(before, before->silent)) {
+            types |= ADVISE_ONLY(type);
+        }
+    }
+    return types;
+}
+
+static void describe_wrong_output(const struct advice *advice, struct results_text *text)
+{
+    const enum scenario_failure_type worst =
+        advice_find_largest(advice, advice->chosen, ADVICE_WRONG);
+    const double share = advice_share(advice, advice->chosen, worst, ADVICE_WRONG);
+
+    if (!(share > 0)) {
+        return;
+    }
+    results_text_format(text, "Up to %s of the runs have wrong output%s",
+                        advice_percent(share).text,
+                        has_right_choice(advice) ? "" : ", and no option prevents that");
+    describe_cause(&advice->effects[worst].recommended.outcomes, true, text);
+    results_text_char(text, '.');
+    if (find_silenced(advice) != 0) {
+        results_text_add(text, " Where the job fails today, that will go unnoticed.");
+    }
 }
 
 static void describe_late_runs(const struct advice *advice, struct results_text *text)
@@ -222,7 +212,7 @@ static void describe_late_runs(const struct advice *advice, struct results_text 
     }
     if (largest > 0) {
         results_text_format(text, "%s%s of the runs miss the deadline %s.",
-                            text->size > 0 ? " " : "", share_of(largest).text,
+                            text->size > 0 ? " " : "", advice_percent(largest).text,
                             scenario_failure_occasion(worst).text);
     }
 }
@@ -243,37 +233,65 @@ static void describe_cut_off(const struct advice *advice, struct results_text *t
     results_text_release(&sentences);
 }
 
-static void describe_added_wrong_output(const struct advice *advice, struct results_text *text)
+static bool fails_undisturbed(const struct advice *advice, enum advice_row_id id)
 {
-    const enum scenario_failure_type type = advice_find_added_wrong_output(advice);
-
-    if (type != SCENARIO_FAILURE_COUNT) {
-        const struct choice_cell *after = cell_of(advice, advice->chosen, type);
-
-        results_text_format(text,
-                            "These options raise wrong output from %" PRIu32 " to %" PRIu32
-                            " of %" PRIu32 " runs %s.",
-                            cell_of(advice, ADVICE_AS_WRITTEN, type)->wrong, after->wrong,
-                            after->runs, scenario_failure_occasion(type).text);
-    }
+    return advice_share(advice, id, NONE, ADVICE_FAILED) > MOST_RUNS;
 }
 
 // Nothing else matters if the job cannot even finish undisturbed.
 static void describe_unfinished(const struct advice *advice, const char *subject,
                                 struct results_text *text)
 {
-    const struct choice_cell *usual = cell_of(advice, advice->chosen, NONE);
+    bool has_remedy = false;
 
-    if (2 * usual->failed > usual->runs) {
-        results_shown(text, subject);
-        results_text_format(text, " fails in %s of its runs %s",
-                            share_of(share_in(usual, false)).text,
-                            scenario_count_kept_faults(&advice->job.scenario) > 0
-                                ? "with its own faults alone, whatever the options"
-                                : "without any failure, whatever the options");
-        describe_cause(&advice->effects[NONE].recommended.outcomes, false, text);
-        results_text_add(text, ". ");
+    if (!fails_undisturbed(advice, advice->chosen)) {
+        return;
     }
+    for (enum advice_row_id id = 0; id < ADVICE_ROWS; id++) {
+        has_remedy |= advice->rows[id].is_measured && !fails_undisturbed(advice, id);
+    }
+    results_shown(text, subject);
+    results_text_format(
+        text, " fails in %s of its runs %s%s",
+        advice_percent(advice_share(advice, advice->chosen, NONE, ADVICE_FAILED)).text,
+        scenario_count_kept_faults(&advice->job.scenario) > 0 ? "with its own faults alone"
+                                                              : "without any failure",
+        has_remedy ? "" : ", whatever the options");
+    describe_cause(&advice->effects[NONE].recommended.outcomes, false, text);
+    results_text_add(text, ". ");
+}
+
+// The table has the figures too, so the answer omits what does not fit.
+static void add_if_room(const struct advice *advice,
+                        void (*describe)(const struct advice *, struct results_text *),
+                        size_t reserved, struct results_text *text)
+{
+    const size_t size = text->size;
+
+    describe(advice, text);
+    text->size = text->size + reserved > ANSWER_SIZE_MAX ? size : text->size;
+}
+
+static void describe_advice(const struct advice *advice, const char *subject,
+                            struct results_text *text)
+{
+    struct results_text wrong = {0};
+
+    describe_wrong_output(advice, &wrong);
+    describe_unfinished(advice, subject, text);
+    const bool is_unfinished = text->size > 0;
+
+    describe_action(advice, text);
+    if (!is_unfinished && advice->plan.n_findings > 0) {
+        describe_today(advice, subject, text);
+    }
+    if (!is_unfinished) {
+        describe_remaining_failures(advice, text);
+    }
+    add_if_room(advice, describe_gain, wrong.size, text);
+    add_if_room(advice, describe_cost, wrong.size, text);
+    results_text_format(text, "%s%s", wrong.size > 0 ? " " : "", results_text_string(&wrong));
+    results_text_release(&wrong);
 }
 
 // --- what must be read first ---------------------------------------------------------------------
@@ -380,20 +398,16 @@ void advice_add_answer(const struct advice *advice, const char *subject, struct 
 
     if (advice->job.input.path == NULL) {
         describe_without_job(advice, &text);
-    } else if (advice->effects[SCENARIO_FAILURE_KILLED].current.outcomes.runs == 0) {
+    } else if (!advice_has_runs(advice)) {
         document_format(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST,
                         "No recommendation, because the runs were interrupted.");
         return;
+    } else if (advice_asks_to_decide(advice)) {
+        describe_decision(advice, subject, &text);
     } else {
-        describe_unfinished(advice, subject, &text);
-        describe_action(advice, &text);
-        describe_gain(advice, subject, &text);
-        describe_cost(advice, &text);
+        describe_advice(advice, subject, &text);
     }
     document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
-    describe_added_wrong_output(advice, &text);
-    describe_remaining(advice, false, &text);
-    describe_remaining(advice, true, &text);
     describe_late_runs(advice, &text);
     describe_cut_off(advice, &text);
     document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);

@@ -1,17 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The table of the advice, as the rows that the user can choose between.
-#include <inttypes.h>
+// The rows between which the rule has chosen, for --verbose and JSON.
 #include <math.h>
 
 #include "advisor/advise/text/month.h"
 #include "advisor/advise/text/text.h"
-#include "flink/hazards/check.h"
-#include "util/shell.h"
+#include "advisor/advise/text/words.h"
 
-#define NONE SCENARIO_FAILURE_NONE
 #define TAB DOCUMENT_CELL
-#define UNIT DOCUMENT_UNIT
 
 // Each failure type counts the same.
 struct figures {
@@ -39,16 +35,11 @@ static struct figures figures_of(const struct advice *advice, enum advice_row_id
     return sum;
 }
 
-struct util_unit advice_work_unit(const struct advice *advice)
-{
-    return util_slot_time_unit(figures_of(advice, ADVICE_AS_WRITTEN).lost_ns);
-}
-
-static bool is_listed(const struct advice *advice, enum advice_row_id id, bool is_verbose)
+static bool is_listed(const struct advice *advice, enum advice_row_id id)
 {
     const struct advice_row *row = &advice->rows[id];
 
-    return advice_offers_row(advice, id) || (is_verbose && row->is_measured && !row->is_repeated &&
+    return advice_offers_row(advice, id) || (row->is_measured && !row->is_repeated &&
                                              !advice_rows_agree(advice, id, ADVICE_AS_WRITTEN));
 }
 
@@ -104,35 +95,37 @@ static void describe_step(const struct advice_row *row, struct results_text *tex
     }
 }
 
-static void add_table(const struct advice *advice, bool is_verbose, struct document *document)
+static void add_table(const struct advice *advice, struct document *document)
 {
-    const struct figures largest = figures_of(advice, ADVICE_AS_WRITTEN);
     const struct util_unit work = advice_work_unit(advice);
-    const struct util_unit delay = util_time_unit(largest.delay_ns);
-    const uint32_t first = document->n_blocks;
+    const struct util_unit delay = advice_delay_unit(advice);
     struct results_text text = {0};
 
     results_text_format(&text,
-                        "Mean of all failure types" TAB "Failed" TAB "Wrong output" TAB
-                        "Lost %s" TAB "Delay %s\n",
+                        "Means for the choice" TAB "Failed" TAB "Wrong output" TAB "Lost %s" TAB
+                        "Delay %s\n",
                         work.name, delay.name);
     for (uint32_t i = 0; i < ADVICE_ROWS; i++) {
         const enum advice_row_id id = row_at(i);
         const struct figures figures = figures_of(advice, id);
 
-        if (!is_listed(advice, id, is_verbose)) {
+        if (!is_listed(advice, id)) {
             continue;
         }
-        results_text_add(&text, is_verbose ? advice_row_label(id) : brief_label(advice, id));
+        results_text_add(&text, advice_row_label(id));
         add_share(figures.failed, &text);
-        add_share(figures.wrong, &text);
+        if (figures.wrong > 0) {
+            add_share(figures.wrong, &text);
+        } else {
+            results_text_add(&text, advice->job.scenario.unsimulated_damage != NULL ? TAB "unknown"
+                                                                                    : TAB
+                                        "none seen");
+        }
         add_number(figures.lost_ns / work.size, &text);
         add_number(figures.delay_ns / delay.size, &text);
         results_text_char(&text, '\n');
     }
-    document_add(document, DOCUMENT_TABLE, is_verbose ? DOCUMENT_VERBOSE : DOCUMENT_SHORTEST,
-                 "lrrrr", &text);
-    document_limit(document, first, is_verbose ? DOCUMENT_VERBOSE : DOCUMENT_FULL);
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_VERBOSE, "lrrrr", &text);
 }
 
 static void add_reasons(const struct advice *advice, struct document *document)
@@ -140,7 +133,7 @@ static void add_reasons(const struct advice *advice, struct document *document)
     for (enum advice_row_id id = 0; id <= ADVICE_CURRENT; id++) {
         struct results_text text = {0};
 
-        if (is_listed(advice, id, true)) {
+        if (is_listed(advice, id)) {
             results_text_format(&text, "%s: ", advice_row_label(id));
             describe_step(&advice->rows[id], &text);
             results_text_char(&text, '.');
@@ -150,81 +143,12 @@ static void add_reasons(const struct advice *advice, struct document *document)
     }
 }
 
-static void add_pair(uint32_t before, uint32_t after, struct results_text *text)
-{
-    results_text_format(text, TAB "%" PRIu32 " -> %" PRIu32, before, after);
-}
-
-static void add_types(const struct advice *advice, struct document *document)
-{
-    const struct advice_row *before = &advice->rows[ADVICE_AS_WRITTEN];
-    const struct advice_row *after = &advice->rows[advice->chosen];
-    const struct figures largest = figures_of(advice, ADVICE_AS_WRITTEN);
-    const struct util_unit work = advice_work_unit(advice);
-    const struct util_unit delay = util_time_unit(largest.delay_ns);
-    struct results_text text = {0};
-
-    results_text_format(&text,
-                        "As written -> recommended" TAB "Runs" TAB "Failed" TAB "Wrong" UNIT
-                        "output" TAB "Lost" UNIT "%s" TAB "Delay" UNIT "%s\n",
-                        work.name, delay.name);
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        if (advice_has_type(advice, type) || (type == NONE && before->cells[type].bad > 0)) {
-            results_text_format(&text, "%s" TAB "%" PRIu32, scenario_failure_row_label(type),
-                                after->cells[type].runs);
-            add_pair(before->cells[type].failed, after->cells[type].failed, &text);
-            add_pair(before->cells[type].wrong, after->cells[type].wrong, &text);
-            results_text_format(&text, TAB "%.1f -> %.1f" TAB "%.1f -> %.1f\n",
-                                before->lost_ns[type] / work.size, after->lost_ns[type] / work.size,
-                                fmax(0, before->delay_ns[type]) / delay.size,
-                                fmax(0, after->delay_ns[type]) / delay.size);
-        }
-    }
-    document_add(document, DOCUMENT_TABLE, DOCUMENT_VERBOSE, "lrrrrr", &text);
-}
-
-static void add_compaction(const struct advice *advice, struct document *document)
-{
-    struct hazard_overrides sets = {0};
-    struct results_text text = {0};
-
-    advise_add_compaction(&advice->job.scenario.config, &sets);
-    results_text_add(&text, "enableCompact in the FileSink is best. Its copying is not "
-                            "simulated. For its options, add");
-    for (uint32_t i = 0; i < sets.n_sets; i++) {
-        results_text_add(&text, " --set ");
-        results_shell_word(&text, sets.sets[i]);
-    }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Better", &text);
-    hazard_overrides_release(&sets);
-}
-
 void advice_add_choices(const struct advice *advice, struct document *document)
 {
-    struct results_text text = {0};
-
-    if (advice->effects[SCENARIO_FAILURE_KILLED].current.outcomes.runs == 0) {
-        return;
+    if (advice_has_runs(advice)) {
+        add_table(advice, document);
+        add_reasons(advice, document);
     }
-    // The table of the month has the same rows.
-    if (advice->rows[ADVICE_AS_WRITTEN].month.runs <= 0) {
-        add_table(advice, false, document);
-    }
-    add_table(advice, true, document);
-    add_reasons(advice, document);
-    if (advice->prefers_compaction) {
-        add_compaction(advice, document);
-    }
-    const bool keeps_duplicates = figures_of(advice, advice->chosen).wrong > 0 &&
-                                  hazard_forbids_duplicates(&advice->job.context);
-
-    if (advice_offers_duplicates(advice) || keeps_duplicates) {
-        results_text_add(&text, keeps_duplicates ? "Duplicate rows fail CI. If they do no harm, add"
-                                                 : "If duplicate rows do no harm, add");
-        results_text_add(&text, " --accept SINK-TWICE.");
-        document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Choice", &text);
-    }
-    add_types(advice, document);
 }
 
 // --- JSON ----------------------------------------------------------------------------------------
@@ -239,6 +163,7 @@ static void put_cells(const struct advice *advice, const struct advice_row *row,
             results_json_put_u64(json, "runs", row->cells[type].runs);
             results_json_put_u64(json, "failed", row->cells[type].failed);
             results_json_put_u64(json, "wrong_output", row->cells[type].wrong);
+            results_json_put_u64(json, "finished_wrong", row->cells[type].silent);
             results_json_put_rounded(json, "lost_work_ns", row->lost_ns[type]);
             results_json_put_rounded(json, "effective_delay_ns", row->delay_ns[type]);
             results_json_end_object(json);
@@ -267,25 +192,33 @@ static void put_row(const struct advice *advice, enum advice_row_id id, struct r
     results_json_put_string(json, "reason", results_text_string(&reason));
     results_json_put_bool(json, "needs_acceptance",
                           advice_offers_duplicates(advice) && id == advice->with_duplicates);
-    results_json_put_bool(json, "is_better", id == ADVICE_COMPACTED && advice->prefers_compaction);
+    results_json_put_bool(json, "is_better",
+                          id > ADVICE_AS_WRITTEN && advice_offers_row(advice, id));
     results_json_put_rounded(json, "failed_ppm", 1e6 * figures.failed);
     results_json_put_rounded(json, "wrong_output_ppm", 1e6 * figures.wrong);
     results_json_put_rounded(json, "lost_work_ns", figures.lost_ns);
     results_json_put_rounded(json, "effective_delay_ns", figures.delay_ns);
     put_cells(advice, row, json);
+    advice_damage_json(&row->damage, json);
+    results_text_clear(&reason);
+    if (!is_chosen && id != ADVICE_AS_WRITTEN && advice_offers_row(advice, id)) {
+        advice_describe_command(advice, id, &reason);
+    }
+    results_json_put_string(json, "command", reason.size > 0 ? results_text_string(&reason) : NULL);
     results_json_end_object(json);
     results_text_release(&reason);
 }
 
 void advice_choices_json(const struct advice *advice, struct results_json *json)
 {
-    const bool has_runs = advice->effects[SCENARIO_FAILURE_KILLED].current.outcomes.runs > 0;
-
     results_json_put_array(json, "choices");
-    for (enum advice_row_id id = 0; has_runs && id < ADVICE_ROWS; id++) {
-        if (is_listed(advice, id, true)) {
+    for (enum advice_row_id id = 0; advice_has_runs(advice) && id < ADVICE_ROWS; id++) {
+        if (is_listed(advice, id)) {
             put_row(advice, id, json);
         }
     }
     results_json_end_array(json);
+    advice_decision_json(advice, json);
+    results_json_put_bool(json, "is_close", advice->is_close);
+    results_json_put_string(json, "unsimulated_damage", advice->job.scenario.unsimulated_damage);
 }

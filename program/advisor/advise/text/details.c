@@ -1,11 +1,92 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The alternatives to the advice, and its method.
+// What --verbose adds: the gain of each fix, the alternatives to the advice, and its method.
 #include <inttypes.h>
 
 #include "advisor/advise/text/month.h"
 #include "advisor/advise/text/text.h"
+#include "advisor/advise/text/words.h"
 #include "flink/hazards/print.h"
+
+// --- the gain of each fix ------------------------------------------------------------------------
+
+static const struct {
+    const char *name, *subject;
+} measures[] = {[ADVICE_GAIN_NOT_SIMULATED] = {"not-simulated", NULL},
+                [ADVICE_GAIN_NONE] = {"none", NULL},
+                [ADVICE_GAIN_DELAY] = {"delay", "the delay rises"},
+                [ADVICE_GAIN_LOST_WORK] = {"lost-work", "lost work rises"},
+                [ADVICE_GAIN_WRONG_OUTPUT] = {"wrong-output", "runs with wrong output rise"},
+                [ADVICE_GAIN_FAILED] = {"failed", "failed runs rise"}};
+
+static struct advice_words word_gain(const struct advice *advice, const struct advice_gain *gain,
+                                     double value)
+{
+    if (gain->measure >= ADVICE_GAIN_WRONG_OUTPUT) {
+        return advice_percent(value);
+    }
+    return advice_amount(gain->measure == ADVICE_GAIN_DELAY ? advice_delay_unit(advice)
+                                                            : advice_work_unit(advice),
+                         value);
+}
+
+static void describe_gain(const struct advice *advice, const struct advice_gain *gain,
+                          struct results_text *text)
+{
+    const struct hazard *hazard = gain->hazard;
+
+    results_text_format(text, "%s: ", hazard->name);
+    if (gain->measure > ADVICE_GAIN_NONE) {
+        results_text_format(
+            text, "without it, %s from %s to %s %s.", measures[gain->measure].subject,
+            word_gain(advice, gain, gain->with).text, word_gain(advice, gain, gain->without).text,
+            scenario_failure_occasion(gain->failure).text);
+        return;
+    }
+    if (gain->measure == ADVICE_GAIN_NONE) {
+        results_text_format(text, "%" PRIu32 " runs of each failure type show no gain.",
+                            advice->gains.runs);
+    } else {
+        results_text_add(text, "its gain is not simulated.");
+    }
+    if (hazard != hazard_find("TUNING")) {
+        results_text_format(text, " It is still advised, because without it, %s.", hazard->title);
+    }
+}
+
+void advice_add_gains(const struct advice *advice, struct document *document)
+{
+    for (uint32_t i = 0; i < advice->gains.count; i++) {
+        struct results_text text = {0};
+
+        describe_gain(advice, &advice->gains.list[i], &text);
+        document_add(document, DOCUMENT_NOTE, DOCUMENT_VERBOSE, "Gain", &text);
+    }
+}
+
+void advice_gains_json(const struct advice *advice, struct results_json *json)
+{
+    results_json_put_array(json, "gains");
+    for (uint32_t i = 0; i < advice->gains.count; i++) {
+        const struct advice_gain *gain = &advice->gains.list[i];
+        const bool is_share = gain->measure >= ADVICE_GAIN_WRONG_OUTPUT;
+
+        results_json_object(json);
+        results_json_put_string(json, "rule", gain->hazard->name);
+        results_json_put_string(json, "measure", measures[gain->measure].name);
+        if (gain->measure > ADVICE_GAIN_NONE) {
+            results_json_put_string(json, "death", scenario_failure_info(gain->failure)->name);
+            results_json_put_rounded(json, is_share ? "with_ppm" : "with_ns",
+                                     (is_share ? 1e6 : 1) * gain->with);
+            results_json_put_rounded(json, is_share ? "without_ppm" : "without_ns",
+                                     (is_share ? 1e6 : 1) * gain->without);
+        }
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+}
+
+// --- the alternatives and the method -------------------------------------------------------------
 
 static void describe_usual_bytes(const struct results_difference *bytes, struct results_text *text)
 {

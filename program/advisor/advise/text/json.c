@@ -236,6 +236,7 @@ void advice_json(const struct advice *advice, const struct advice_write *write,
     advise_monthly_json(&job->input, "month_with_lines", &advice->rows[advice->chosen].month,
                         &json);
     put_lines(&json, advice);
+    advice_gains_json(advice, &json);
     put_alternatives(&json, advice);
     advice_remedies_json(advice, &json);
     put_loss(&json, &advice->loss);

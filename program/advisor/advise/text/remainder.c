@@ -60,6 +60,13 @@ static void describe_exemption(const struct advice *advice, const struct hazard_
     }
 }
 
+// The scenario states what this exemption asks for.
+static bool is_settled(const struct advice *advice, const struct hazard_finding *risk)
+{
+    return risk->hazard == hazard_find("STORE-HANG") &&
+           advice->job.scenario.config.has_fixed_parallelism;
+}
+
 // Whatever can fail the job or harm its output, and has no figure above, needs no --verbose.
 static void add_risks(const struct advice *advice, struct document *document)
 {
@@ -83,7 +90,8 @@ static void add_risks(const struct advice *advice, struct document *document)
 
         if (risk->exemption != NULL && !is_in_verdict) {
             describe_exemption(advice, risk, &text);
-            add_note(document, DOCUMENT_SHORTEST, "Check", &text);
+            add_note(document, is_settled(advice, risk) ? DOCUMENT_VERBOSE : DOCUMENT_SHORTEST,
+                     "Check", &text);
         } else if (!advice_is_blocking(advice, risk)) { // those follow the answer
             results_text_format(&text, "%s (%s)", risk->message, rule->name);
             add_note(document, is_check || is_warning ? DOCUMENT_SHORTEST : DOCUMENT_VERBOSE,
@@ -260,15 +268,21 @@ void advice_add_notes(const struct advice *advice, struct document *document)
     if (advice->effects[SCENARIO_FAILURE_KILLED].current.outcomes.runs == 0) {
         return;
     }
+    results_text_add(&text, advice->is_close ? "The choice is close: another --seed may give other "
+                                               "options. --verbose compares them."
+                                             : "");
+    add_note(document, DOCUMENT_SHORTEST, "Close", &text);
     results_text_add(&text, advice->untuned);
-    if (tuned->is_measured && !advice_has_tuning(advice) && choice_rules_out(tuned->step)) {
+    // The tuning is not to blame if the same fixes are dropped without it too.
+    if (tuned->is_measured && !advice_has_tuning(advice) && choice_rules_out(tuned->step) &&
+        (advice->chosen == ADVICE_ALL_FIXES || advice->chosen == ADVICE_NO_XRS)) {
         results_text_format(&text, "Setting %s is not advised: %s %s.", advice->tuned_values,
                             choice_step_reason(tuned->step),
                             scenario_failure_occasion(tuned->failure).text);
     }
     add_note(document, DOCUMENT_SHORTEST, "Tuning", &text);
     results_text_add(&text, advice->ruled_out);
-    add_note(document, DOCUMENT_SHORT, "Omitted", &text);
+    add_note(document, DOCUMENT_ROWS, "Omitted", &text);
     add_usual_run(advice, document);
     add_largest_delay(advice, document);
     add_assumptions(advice, document);

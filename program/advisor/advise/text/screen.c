@@ -33,6 +33,7 @@ void advice_add_page(struct results_page *page, enum document_length from,
 
 struct options {
     struct document *document;
+    enum hazard_comments comments;
     enum document_length from;
 };
 
@@ -47,8 +48,8 @@ static void add_part(void *context, enum hazard_part part, const char *label, co
     const bool is_check = strstr(words, HAZARD_CHECK_LEAD) != NULL;
     struct results_text text = {0};
 
-    if (options->from < DOCUMENT_FULL &&
-        (part == HAZARD_PART_REASON || (part == HAZARD_PART_COST && !is_check))) {
+    if ((part == HAZARD_PART_REASON && options->comments != HAZARD_COMMENTS_ALL) ||
+        (part == HAZARD_PART_COST && options->comments == HAZARD_COMMENTS_CHECKS && !is_check)) {
         return;
     }
     results_text_add(&text, words);
@@ -60,8 +61,20 @@ static void add_part(void *context, enum hazard_part part, const char *label, co
                  part == HAZARD_PART_REASON ? "Reason" : "Why", &text);
 }
 
-// A short screen has the options without the comments on their purposes.
-void advice_add_options(const struct advice *advice, struct document *document)
+static void add_options(const struct advice *advice, enum hazard_comments comments,
+                        enum document_length from, enum document_length to,
+                        struct document *document)
+{
+    const uint32_t first = document->n_blocks;
+
+    hazard_describe_changes(&advice->job.context, &advice->changes, comments, add_part,
+                            &(struct options){document, comments, from});
+    document_limit(document, first, to);
+}
+
+// A shorter screen omits the purposes of the options first, and below `costs_from` their costs.
+static void add_all_options(const struct advice *advice, enum document_length costs_from,
+                            struct document *document)
 {
     const struct hazard_context *context = &advice->job.context;
     struct results_text text = {0};
@@ -70,24 +83,19 @@ void advice_add_options(const struct advice *advice, struct document *document)
     results_page_init(&page, &text, &(struct results_style){.width = 80});
     hazard_print_assumed_version(context, &advice->plan, &page);
     advice_add_page(&page, DOCUMENT_SHORTEST, document);
-    const uint32_t first = document->n_blocks;
-
     // Without a job, the options and their purposes are all that there is to show.
     if (advice->job.input.path == NULL) {
-        hazard_describe_changes(context, &advice->changes, false, add_part,
-                                &(struct options){document, DOCUMENT_FULL});
-        for (uint32_t i = first; i < document->n_blocks; i++) {
-            struct document_block *block = &document->blocks[i];
-
-            block->from = block->from == DOCUMENT_FULL ? DOCUMENT_SHORTEST : block->from;
-        }
+        add_options(advice, HAZARD_COMMENTS_ALL, DOCUMENT_SHORTEST, DOCUMENT_VERBOSE, document);
         return;
     }
-    hazard_describe_changes(context, &advice->changes, true, add_part,
-                            &(struct options){document, DOCUMENT_SHORTEST});
-    document_limit(document, first, DOCUMENT_MEDIUM);
-    hazard_describe_changes(context, &advice->changes, false, add_part,
-                            &(struct options){document, DOCUMENT_FULL});
+    add_options(advice, HAZARD_COMMENTS_CHECKS, DOCUMENT_SHORTEST, costs_from - 1, document);
+    add_options(advice, HAZARD_COMMENTS_COSTS, costs_from, DOCUMENT_MEDIUM, document);
+    add_options(advice, HAZARD_COMMENTS_ALL, DOCUMENT_FULL, DOCUMENT_VERBOSE, document);
+}
+
+void advice_add_options(const struct advice *advice, struct document *document)
+{
+    add_all_options(advice, advice->n_remedies > 0 ? DOCUMENT_ROWS : DOCUMENT_SHORT, document);
 }
 
 // --- the whole -----------------------------------------------------------------------------------
@@ -157,13 +165,17 @@ void advice_add_next(bool offers_write, struct document *document)
     document_add(document, DOCUMENT_NOTE, DOCUMENT_VERBOSE, "Next", &text);
 }
 
+// In a sweep, its own tables come before the costs of the options.
 uint32_t advice_add_summary(const struct advice *advice, struct document *document)
 {
     advice_add_answer(advice, advice->job.scenario.name, document);
+    advice_add_failures(advice, document);
     advice_add_choices(advice, document);
     const uint32_t n_leading = document->n_blocks;
 
-    advice_add_options(advice, document);
+    advice_add_decision(advice, document);
+    add_all_options(advice, DOCUMENT_ROWS, document);
+    advice_add_offers(advice, document);
     advice_add_notes(advice, document);
     return n_leading;
 }
@@ -177,8 +189,10 @@ void advice_print(const struct advice *advice, const struct advice_write *write,
 
     results_page_init(&part, &text, &page->style);
     advice_add_answer(advice, advice->job.scenario.name, &document);
+    advice_add_failures(advice, &document);
     add_month(advice, &part, &document);
     advice_add_choices(advice, &document);
+    advice_add_decision(advice, &document);
     if (write == NULL || write->status != ADVICE_WRITE_OK) {
         advice_add_options(advice, &document);
     }
@@ -192,6 +206,8 @@ void advice_print(const struct advice *advice, const struct advice_write *write,
         hazard_print_verdict(&advice->job.context, &advice->changes, &part);
     }
     advice_add_page(&part, DOCUMENT_SHORTEST, &document);
+    advice_add_gains(advice, &document);
+    advice_add_offers(advice, &document);
     add_remedies(advice, &part, &document);
     if (page->style.verbose && advice->job.input.path != NULL) {
         advice_print_details(advice, &part);

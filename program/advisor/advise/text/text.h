@@ -26,9 +26,17 @@ void advice_sweep_json(const struct advice *advice, struct results_text *text);
 
 // Appends the answer, what it adds, and what still fails. `subject` names the job or the jobs.
 void advice_add_answer(const struct advice *advice, const char *subject, struct document *document);
-// Appends the rows that the user can choose between, and how to get them.
+// Appends a line for each failure type, and the notes on them.
+void advice_add_failures(const struct advice *advice, struct document *document);
+// Appends the rows between which the rule has chosen, for --verbose.
 void advice_add_choices(const struct advice *advice, struct document *document);
-// Prints the same rows with their monthly totals.
+// Appends both choices of the answer "Decide". Any other answer has none.
+void advice_add_decision(const struct advice *advice, struct document *document);
+// Appends the other choices that matter, with their commands.
+void advice_add_offers(const struct advice *advice, struct document *document);
+// Appends what each fix gains, if that was measured.
+void advice_add_gains(const struct advice *advice, struct document *document);
+// Prints the monthly totals of the rows that the user can choose between.
 void advice_print_months(const struct advice *advice, struct results_page *page);
 // Appends the options to paste.
 void advice_add_options(const struct advice *advice, struct document *document);
@@ -40,8 +48,12 @@ void advice_add_next(bool offers_write, struct document *document);
 void advice_add_page(struct results_page *page, enum document_length from,
                      struct document *document);
 
-// The unit of the lost work in the answer and in the tables.
-struct util_unit advice_work_unit(const struct advice *advice);
+// Whether the shown row clearly adds delay after a type of failure, or is clearly worse in any way.
+bool advice_adds_delay(const struct advice *advice, enum scenario_failure_type type);
+bool advice_gets_worse(const struct advice *advice, enum scenario_failure_type type);
+// Appends the command that gives the options of an offered row other than the chosen one.
+void advice_describe_command(const struct advice *advice, enum advice_row_id id,
+                             struct results_text *text);
 // Whether the user must act on a risk: an error that no option fixes, or a fix that is held back.
 bool advice_is_blocking(const struct advice *advice, const struct hazard_finding *risk);
 // Why the costliest type of failure costs so much if it is a loss of TaskManagers, as a clause.
@@ -58,7 +70,13 @@ void advice_print_written(const struct advice *advice, const struct advice_write
 
 // --- members of the open JSON object -------------------------------------------------------------
 
-// Writes `status` and `choices`.
+// Writes `decide`.
+void advice_decision_json(const struct advice *advice, struct results_json *json);
+// Writes `damage`.
+void advice_damage_json(const struct advice_damage *damage, struct results_json *json);
+// Writes `gains`.
+void advice_gains_json(const struct advice *advice, struct results_json *json);
+// Writes `choices`, `decide`, `is_close` and `unsimulated_damage`.
 void advice_choices_json(const struct advice *advice, struct results_json *json);
 // Writes deaths, no_failure and the facts of the answer.
 void advice_effects_json(const struct advice *advice, struct results_json *json);

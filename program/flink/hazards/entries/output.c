@@ -213,6 +213,14 @@ static bool expects_duplicates(const struct scenario *scenario)
              scenario->expected_outcome == MODEL_OUTCOME_WRONG_OUTPUT));
 }
 
+// Every failure then ends the job, which alerts its owner before a resubmission repeats rows.
+static bool chooses_failures(const struct hazard_check *check)
+{
+    struct hazard_check reading = *check;
+    return hazard_is_suppressed(check->context, hazard_find("NO-HA")) &&
+           hazard_ha(&reading) == MODEL_HA_NONE && !hazard_has_restart_strategy(&reading);
+}
+
 static bool sink_twice_applies(struct hazard_check *check)
 {
     const struct hazard_context *context = check->context;
@@ -252,7 +260,8 @@ static bool sink_twice_applies(struct hazard_check *check)
     } else if (!hazard_doubts_iceberg_version(check, false)) {
         return false;
     }
-    if (finding->severity == HAZARD_ERROR && expects_duplicates(context->scenario)) {
+    if (finding->severity == HAZARD_ERROR &&
+        (expects_duplicates(context->scenario) || chooses_failures(check))) {
         finding->severity = HAZARD_WARNING;
     }
     return !hazard_is_streaming(&reading);

@@ -79,8 +79,7 @@ static bool has_failing_best(const struct study *study)
 {
     const struct tradeoff *t = &study->tradeoffs[study->shown];
 
-    return study->advice.screen.n_blocks == 0 && study->is_judged && !t->survey->has_fixes &&
-           results_judgement_verdict(&study->result) == UTIL_FAIL && t->best != SURVEY_NONE &&
+    return study->advice.screen.n_blocks == 0 && t->fails_sweep && !t->survey->has_fixes &&
            t->survey->points[t->best].outcomes.bad > 0;
 }
 

@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The choices that only the job's owner can make, each with its risk and what to type.
+#include <inttypes.h>
+#include <string.h>
+
+#include "advisor/advise/text/text.h"
+#include "advisor/advise/text/words.h"
+#include "flink/hazards/check.h"
+#include "flink/hazards/print.h"
+#include "util/shell.h"
+#include "util/shown.h"
+
+#define KEPT_FAILURES_REASON "a failure is better than duplicates"
+
+void advice_describe_command(const struct advice *advice, enum advice_row_id id,
+                             struct results_text *text)
+{
+    struct hazard_overrides sets = {0};
+
+    results_shown(text, advice->job.input.command);
+    if (id == ADVICE_COMPACTED) {
+        advise_add_compaction(&advice->job.scenario.config, &sets);
+    } else if (id != ADVICE_HELD_BACK) {
+        results_text_add(text, " --accept SINK-TWICE");
+    }
+    for (uint32_t i = 0; i < sets.n_sets; i++) {
+        results_text_add(text, " --set ");
+        results_shell_word(text, sets.sets[i]);
+    }
+    hazard_overrides_release(&sets);
+}
+
+// Releases `lead`. `label` may be NULL.
+static void add_offer(const struct advice *advice, enum advice_row_id id, const char *label,
+                      struct results_text *lead, struct document *document)
+{
+    struct results_text command = {0};
+
+    advice_describe_command(advice, id, &command);
+    document_add(document, label != NULL ? DOCUMENT_NOTE : DOCUMENT_LEAD, DOCUMENT_SHORTEST, label,
+                 lead);
+    document_add(document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, NULL, &command);
+}
+
+// --- "Decide" ------------------------------------------------------------------------------------
+
+static bool has_silent_runs(const struct advice *advice, enum advice_row_id id)
+{
+    return advice_find_types(advice, id, ADVICE_SILENT, 0) != 0;
+}
+
+static bool lacks_fix(const struct advice *advice, const char *rule)
+{
+    const struct hazard_finding *risk = hazard_report_find(&advice->risks, hazard_find(rule));
+
+    return risk != NULL && hazard_finding_is_open(risk);
+}
+
+// `lint` would ask for the fixes that this choice omits, and so would the next advice.
+static bool needs_comment(const struct advice *advice, const struct hazard_finding *risk)
+{
+    enum scenario_failure_type failure;
+
+    if (!hazard_finding_is_open(risk) || risk->severity == HAZARD_NOTE) {
+        return false;
+    }
+    // Where every failure ends the job, that rule is only a warning.
+    if (risk->hazard == hazard_find("SINK-TWICE")) {
+        return has_silent_runs(advice, advice->chosen) ||
+               (risk->severity == HAZARD_ERROR &&
+                !(lacks_fix(advice, "NO-HA") && lacks_fix(advice, "NO-RESTART")));
+    }
+    return advice_find_omission(advice, risk->hazard, &failure) != CHOICE_NOT_COMPARED &&
+           !risk->hazard->is_advice_only;
+}
+
+static void describe_comments(const struct advice *advice, struct results_text *text)
+{
+    for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
+        const struct hazard *rule = advice->risks.findings[i].hazard;
+        char comment[HAZARD_TEXT_SIZE];
+
+        if (needs_comment(advice, &advice->risks.findings[i]) &&
+            hazard_report_find(&advice->risks, rule) == &advice->risks.findings[i] &&
+            hazard_allowance_text(&advice->job.context, rule,
+                                  rule == hazard_find("SINK-TWICE") ? "the output is checked"
+                                                                    : KEPT_FAILURES_REASON,
+                                  comment)) {
+            results_text_format(text, "%s\n", comment);
+        }
+    }
+}
+
+// `check` and `sweep` judge the runs with the scenario's own faults.
+static bool needs_expectation(const struct advice *advice)
+{
+    const struct scenario *scenario = &advice->job.scenario;
+
+    return scenario->config.n_faults > 0 &&
+           (scenario->allowed_outcomes >> MODEL_OUTCOME_FAILED & 1) == 0 &&
+           (advice->job.input.overrides == NULL || advice->job.input.overrides->text == NULL);
+}
+
+static void add_kept_failures(const struct advice *advice, struct document *document)
+{
+    const struct scenario *scenario = &advice->job.scenario;
+    struct results_text lead = {0};
+    struct results_text code = {0};
+
+    results_text_format(&lead, "Choice 2: %s, and let the job fail.",
+                        advice->plan.n_findings > 0 ? "set only the options below"
+                                                    : "keep the current options");
+    if (has_silent_runs(advice, advice->chosen)) {
+        advice_describe_risk(advice, advice->chosen, ADVICE_SILENT, &lead);
+    }
+    results_text_add(&lead, " Before you resubmit a failed job, delete the rows that it has left.");
+    describe_comments(advice, &code);
+    if (code.size > 0) {
+        results_text_add(&lead, " For CI to pass, add to ");
+        results_shown(&lead, hazard_allowance_path(&advice->job.context));
+        results_text_char(&lead, ':');
+    }
+    document_add(document, code.size > 0 ? DOCUMENT_LEAD : DOCUMENT_TEXT, DOCUMENT_SHORTEST, NULL,
+                 &lead);
+    document_add(document, DOCUMENT_CODE, DOCUMENT_SHORTEST, NULL, &code);
+    if (needs_expectation(advice)) {
+        results_text_add(&lead, scenario->expects ? "For `check` and `sweep`, extend `expect` in "
+                                                  : "For `check` and `sweep`, add to ");
+        results_shown(&lead, scenario->path);
+        results_text_add(&lead, scenario->expects ? " by:" : ":");
+        document_add(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, NULL, &lead);
+        document_format(document, DOCUMENT_CODE, DOCUMENT_SHORTEST, "%s\n",
+                        scenario->expects ? "allow: [failed]" : "expect: {allow: [failed]}");
+    }
+}
+
+void advice_add_decision(const struct advice *advice, struct document *document)
+{
+    struct results_text lead = {0};
+
+    if (!advice_has_runs(advice) || !advice_asks_to_decide(advice)) {
+        return;
+    }
+    results_text_add(&lead, "Choice 1: accept duplicate rows, and apply the fixes.");
+    advice_describe_risk(advice, advice->with_duplicates, ADVICE_FAILED, &lead);
+    advice_describe_risk(advice, advice->with_duplicates, ADVICE_SILENT, &lead);
+    results_text_add(&lead, " For the options, run:");
+    add_offer(advice, advice->with_duplicates, NULL, &lead, document);
+    add_kept_failures(advice, document);
+}
+
+void advice_decision_json(const struct advice *advice, struct results_json *json)
+{
+    struct results_text text = {0};
+
+    results_json_key(json, "decide");
+    if (!advice_has_runs(advice) || !advice_asks_to_decide(advice)) {
+        results_json_null(json);
+        return;
+    }
+    results_json_object(json);
+    advice_describe_command(advice, advice->with_duplicates, &text);
+    results_json_put_string(json, "accept_command", results_text_string(&text));
+    results_text_clear(&text);
+    describe_comments(advice, &text);
+    results_json_put_string(json, "keep_comments", results_text_string(&text));
+    results_json_put_bool(json, "keep_needs_expect", needs_expectation(advice));
+    results_json_end_object(json);
+    results_text_release(&text);
+}
+
+// --- the other choices ---------------------------------------------------------------------------
+
+static void describe_crash(const struct advice *advice, enum advice_row_id id,
+                           struct results_text *text)
+{
+    const struct util_unit unit = advice_work_unit(advice);
+    const struct advice_words own =
+        advice_amount(unit, advice->rows[id].lost_ns[SCENARIO_FAILURE_KILLED]);
+    const struct advice_words shown = advice_amount(
+        unit, advice->rows[advice_shown_row(advice)].lost_ns[SCENARIO_FAILURE_KILLED]);
+
+    if (strcmp(own.text, shown.text) != 0) {
+        results_text_format(text, " A crash loses %s.", own.text);
+    }
+}
+
+// Appends sentences on what a row gains and risks, compared with the shown one.
+static void describe_offer(const struct advice *advice, enum advice_row_id id,
+                           struct results_text *text)
+{
+    describe_crash(advice, id, text);
+    if (advice_find_types(advice, id, ADVICE_FAILED, 0) != 0 ||
+        advice_find_types(advice, advice_shown_row(advice), ADVICE_FAILED, 0) != 0) {
+        advice_describe_risk(advice, id, ADVICE_FAILED, text);
+    }
+    if (has_silent_runs(advice, id)) {
+        advice_describe_risk(advice, id, ADVICE_SILENT, text);
+    } else if (hazard_can_duplicate(&advice->job.context.job)) {
+        results_text_add(text, " Duplicate rows are rare, but possible.");
+    }
+}
+
+void advice_add_offers(const struct advice *advice, struct document *document)
+{
+    struct results_text lead = {0};
+
+    if (!advice_has_runs(advice)) {
+        return;
+    }
+    if (advice->prefers_held_back) {
+        results_text_add(&lead, "Job recovery would be better.");
+        describe_offer(advice, ADVICE_HELD_BACK, &lead);
+        results_text_add(&lead, " Delete the comment that allows RECOVERY-OFF at ");
+        results_shown(&lead, advice->holding_comment->path);
+        results_text_format(&lead, ":%" PRIu32 ", and run:", advice->holding_comment->line);
+        add_offer(advice, ADVICE_HELD_BACK, "Better", &lead, document);
+    }
+    if (advice->prefers_compaction) {
+        results_text_add(&lead, "Call enableCompact in the FileSink; its copying is not "
+                                "simulated.");
+        describe_offer(advice, ADVICE_COMPACTED, &lead);
+        results_text_add(&lead, " For its options, run:");
+        add_offer(advice, ADVICE_COMPACTED, "Better", &lead, document);
+    }
+    if (advice_asks_to_decide(advice) || !hazard_forbids_duplicates(&advice->job.context)) {
+        return;
+    }
+    if (advice_offers_duplicates(advice)) {
+        results_text_add(&lead, "If duplicate rows do no harm, other options are better.");
+        describe_offer(advice, advice->with_duplicates, &lead);
+        results_text_add(&lead, " For those options, run:");
+    } else {
+        results_text_add(&lead, "Duplicate rows fail CI. If they do no harm, accept them with:");
+    }
+    add_offer(advice, advice->with_duplicates, "Choice", &lead, document);
+}

@@ -1,0 +1,219 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The screen of the advice: what it says of each failure type, and where its commands lead."""
+import re
+import shlex
+import tempfile
+import unittest
+
+import wording
+from support import HA, RECOVERY, SAFE, unwrapped
+from user import User
+
+DURATION = '{lognormal: {median: 1 min, sigma: 0.3}}'
+WRITE = f'{{name: write, parallelism: 6, duration: {DURATION}, inputs: [read]'
+SINKS = {
+    None: WRITE + '}',
+    'kafka': WRITE + ', sink: kafka}',
+    'filesystem': WRITE + '''}
+    - {name: commit, parallelism: 6, duration: 2 s, sink: filesystem,
+       inputs: [{from: write, exchange: pointwise}]}'''}
+DEFAULTS = {'jobmanager.memory.process.size': '4 gb', 'taskmanager.memory.process.size': '4 gb',
+            'execution.runtime-mode': 'batch'}
+ADVISE = ('advise', 'job.yaml', '--no-tune')
+
+
+class Case(unittest.TestCase):
+    def start(self, sink, options, profile='flink-1.20', extra=''):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.user = User(folder.name)
+        self.user.write('config.yaml', ''.join(f'{key}: {value}\n'
+                                               for key, value in (DEFAULTS | options).items()))
+        self.user.write('job.yaml', f'''version: 1
+name: job
+profile: {profile}
+config-file: config.yaml
+cluster: {{workers: 2, slots: 2}}
+faults: [{{at: 60%, kill: jobmanager}}]
+job:
+{extra}  stages:
+    - {{name: read, parallelism: 4, duration: {DURATION}}}
+    - {SINKS[sink]}
+''')
+
+    def screen(self, *arguments):
+        screen = self.user.run(*arguments).stdout
+        if '--verbose' not in arguments:
+            self.assertLessEqual(len(screen.splitlines()), 50, screen)
+            for line in screen.splitlines():
+                self.assertTrue(len(line) <= 80 or line.startswith('  recoup '), line)
+        return screen
+
+    def append(self, name, text):
+        self.user.write(name, self.user.read(name) + text)
+
+    def command(self, screen, phrase):
+        """The arguments of the printed command that has the phrase."""
+        found, = (each for each in re.findall(r'(?m)^  recoup (.*)', screen) if phrase in each)
+        return shlex.split(found)
+
+    def cells(self, screen, label):
+        return re.split(r'  +', re.search(rf'(?m)^{label}( !)?  .*', screen)[0])
+
+
+class Decide(Case):
+    def pass_ci(self):
+        self.user.run('lint', 'job.yaml')
+        self.user.run('lint', '.')
+        self.user.run('bless', 'job.yaml', '--runs=40', '--why', 'Decided.')
+        self.user.run('check', 'job.yaml')
+        self.user.run('sweep', 'job.yaml', '--vary=min-pause=1min')
+        self.assertIsNone(self.user.json(*ADVISE)['decide'])
+
+    def test_the_answer_gives_both_choices(self):
+        self.start('kafka', {})
+        result = self.user.json(*ADVISE)
+        self.assertEqual((result['status'], result['lines']), ('none', []))
+        screen = self.screen(*ADVISE)
+        self.assertIn(f"\n  {result['decide']['accept_command']}\n", screen)
+        self.assertIn(result['decide']['keep_comments'], screen)
+        self.assertEqual(self.cells(screen, 'JobManager crash')[1], '100% -> 0%')
+        wording.check('Decide names the question, and the failures that end the job today',
+                      wording.sentence(screen, 'Decide whether', 'Today,'))
+
+    def test_accepted_duplicates_pass_ci(self):
+        for sink in 'kafka', 'filesystem':
+            with self.subTest(sink):
+                self.start(sink, {})
+                screen = self.screen(*self.command(self.screen(*ADVISE), '--accept'))
+                self.user.paste(screen, 'config.yaml')
+                self.user.write('config.yaml', self.user.read('config.yaml').replace('YOUR-', ''))
+                self.pass_ci()
+
+    def test_kept_failures_pass_ci_and_accept_no_duplicates(self):
+        for sink in 'kafka', 'filesystem':
+            with self.subTest(sink):
+                self.start(sink, {})
+                steps = re.findall(r'add\sto\s(\S+):\n((?:.+\n)+)', self.screen(*ADVISE))
+                self.assertEqual([name for name, _ in steps], ['config.yaml', 'job.yaml'])
+                for name, lines in steps:
+                    self.append(name, lines)
+                self.assertNotIn('SINK-TWICE', self.user.read('config.yaml'))
+                self.pass_ci()
+                self.append('config.yaml', 'restart-strategy.type: exponential-delay\n')
+                self.user.run('lint', 'job.yaml', codes=(1,))
+
+    def test_a_job_without_a_sink_gets_its_fixes(self):
+        self.start(None, {})
+        self.assertIsNone(self.user.json(*ADVISE)['decide'])
+        self.assertNotIn('Wrong output', self.screen(*ADVISE))
+
+
+class Failures(Case):
+    def test_the_answer_names_the_failures_and_the_options_keep_their_costs(self):
+        self.start('kafka', HA)
+        screen = self.screen(*ADVISE)
+        self.assertLessEqual(len(screen.split('\n\n')[0].splitlines()), 5)
+        wording.check('The answer names the failures that end the job, and the silent duplicates',
+                      wording.sentence(screen, 'Today,', 'no option prevents', 'unnoticed'))
+        self.assertEqual(self.cells(screen, 'TaskManager loss')[1], '100% -> 0%')
+        self.assertIn('primary key', unwrapped(screen))
+        for rule in {line['rule'] for line in self.user.json(*ADVISE)['lines']}:
+            self.assertRegex(wording.comments(screen), rf'Cost: [^(]*\({rule}\)')
+
+    def test_a_line_that_gets_worse_is_marked_with_its_remedy(self):
+        self.start(None, HA)
+        screen = self.screen(*ADVISE)
+        self.assertEqual(self.cells(screen, 'TaskManager node loss')[0], 'TaskManager node loss !')
+        self.assertEqual(self.cells(screen, 'JobManager crash')[0], 'JobManager crash')
+        self.assertIn('recoup help SILENT-HOST', screen)
+
+    def test_damage_counts_the_writers_of_finished_and_of_failed_runs(self):
+        self.start('filesystem', HA)
+        written, = (each for each in self.user.json(*ADVISE)['choices']
+                    if each['row'] == 'as-written')
+        damage = written['damage']
+        self.assertEqual(damage['writers'], 6)
+        for kind in 'repeated', 'left':
+            self.assertTrue(1000 <= damage[kind]['mean_milli'] <= 1000 * damage[kind]['max'] <= 6000)
+        self.assertEqual(damage['repeated']['runs'] + damage['left']['runs'],
+                         sum(each['wrong_output'] for each in written['failures'].values()))
+
+    def test_an_unsafe_window_shows_a_bound(self):
+        self.start('filesystem', HA, 'flink-2.3')
+        screen = self.screen(*ADVISE)
+        self.assertTrue(self.cells(screen, 'JobManager pause')[2].endswith('<1.5%'), screen)
+        self.assertIn('--accept', self.command(screen, 'SINK-TWICE'))
+
+    def test_a_sink_that_is_not_simulated_is_unknown(self):
+        self.start(None, SAFE, extra='  overwrite: true\n')
+        self.assertIsNotNone(self.user.json(*ADVISE)['unsimulated_damage'])
+        screen = self.screen(*ADVISE, '--verbose')
+        self.assertEqual(self.cells(screen, 'JobManager crash')[2], 'unknown')
+        self.assertEqual(self.cells(screen, 'As written')[2], 'unknown')
+
+    def test_rates_add_a_line_for_each_run(self):
+        self.start(None, HA)
+        screen = self.screen(*ADVISE, '--rate=taskmanager-loss=300')
+        self.assertRegex(self.cells(screen, 'Per run of the job')[1], r'^[\d.]+% -> 0%$')
+
+    def test_zookeeper_limits_the_pause_that_is_tolerated(self):
+        self.start(None, SAFE)
+        arguments = (*ADVISE, '--longest-pause=60s')
+        sentence = wording.sentence(self.screen(*arguments), 'maxSessionTimeout to')
+        remedy = re.search(r'--set (\S+)\.$', sentence)[1]
+        paused, = (each for each in self.user.json(*arguments, '--set', remedy)['deaths']
+                   if each['death'] == 'paused')
+        self.assertEqual(paused['with_lines']['means']['lost_work_ns'], 0)
+        self.assertNotIn('still cause a failover', self.screen(*arguments, '--set', remedy))
+
+
+class Reasons(Case):
+    def test_verbose_shows_what_each_fix_gains(self):
+        self.start(None, HA)
+        result = self.user.json(*ADVISE, '--verbose')
+        gains = {each['rule']: each for each in result['gains']}
+        self.assertEqual(set(gains), {line['rule'] for line in result['lines']})
+        restart = gains['NO-RESTART']
+        self.assertEqual((restart['measure'], restart['with_ppm'], restart['without_ppm']),
+                         ('failed', 0, 1000000))
+        self.assertEqual(gains['RECOVERY-OFF']['measure'], 'lost-work')
+        self.assertEqual(self.user.json(*ADVISE)['gains'], [])
+
+    def test_a_comment_names_the_duplicates_and_hides_no_better_choice(self):
+        self.start('filesystem', SAFE, 'flink-2.3')
+        self.user.write('job.yaml', self.user.read('job.yaml').replace('write, parallelism: 6',
+                                                                       'write, parallelism: 12')
+                        .replace('commit, parallelism: 6', 'commit, parallelism: 12'))
+        better = self.command(self.screen(*ADVISE, '--write'), 'all-to-all')
+        self.assertIn(f'{RECOVERY}: false', self.user.read('config.yaml'))
+        self.assertRegex(self.user.read('config.yaml'), 'allow RECOVERY-OFF .* duplicate rows')
+        line = int(re.search(r'RECOVERY-OFF at config.yaml:(\d+)',
+                             unwrapped(self.screen(*better)))[1])
+        lines = self.user.read('config.yaml').splitlines(keepends=True)
+        self.assertIn('allow RECOVERY-OFF', lines.pop(line - 1))
+        self.user.write('config.yaml', ''.join(lines))
+        options = {each['key']: each['value'] for each in self.user.json(*better)['lines']}
+        self.assertEqual(options[RECOVERY], 'true')
+
+    def test_a_stated_parallelism_needs_no_check(self):
+        self.start(None, SAFE | {'high-availability.storageDir': 's3://bucket/ha'},
+                   extra='  fixed-parallelism: true\n')
+        self.assertNotIn('applies unless', unwrapped(self.screen(*ADVISE)))
+        self.assertIn('applies unless', unwrapped(self.screen(*ADVISE, '--verbose')))
+
+    def test_a_job_that_the_fixes_save_does_not_fail_whatever_the_options(self):
+        self.start('kafka', {})
+        self.user.write('job.yaml', self.user.read('job.yaml').replace('jobmanager', 'taskmanager'))
+        self.assertNotIn('whatever the options', unwrapped(self.screen(*ADVISE)))
+
+    def test_lint_names_the_risk_of_a_fix_and_not_the_rule_of_the_advice(self):
+        self.start('kafka', {})
+        wording.check('lint names the risk of a fix, and leaves the choice to advise',
+                      wording.sentence(self.user.run('lint', 'job.yaml', codes=(1,)).stdout,
+                                       'the fix can add', 'recoup advise'))
+
+
+if __name__ == '__main__':
+    unittest.main()
