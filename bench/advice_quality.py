@@ -2,61 +2,101 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares the advice of two programs on generated jobs.
 
-    advice_quality.py PROGRAM PREVIOUS JOBS FIRST-SEED [--seeds N] [--routes]
+    advice_quality.py PROGRAM PREVIOUS JOBS FIRST-SEED
 
 Each answer is pasted into its job, and PROGRAM simulates the result under every failure type, on
-seeds that neither advice has seen. --seeds counts the jobs whose fixes are the same on N seeds.
---routes counts those for which the default sweep and --vary give the fixes of `advise`.
+seeds that neither advice has seen. validation/advice.md describes the criteria. The exit code is 1
+if one is missed. Those about the means are tested only with at least ten jobs of a kind.
 """
 import argparse
 import json
+import math
 import pathlib
 import statistics
 import subprocess
 import sys
 import tempfile
+from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'tests' / 'sweep'))
 
-from paste_jobs import KINDS, draw_job  # noqa: E402 - found through the line above
+from paste_jobs import KINDS, Job, draw_small_job  # noqa: E402 - found through the line above
 
 TYPES = ('crash', 'shutdown', 'node-loss', 'drain', 'taskmanager-loss', 'pause',
          'taskmanager-node-loss')
-RUNS = 400
+RUNS = 200
 UNSEEN_SEED = 55_001
+SEEDS = 5
 TUNED = ('snapshot.min-pause', 'flush-interval', 'write-buffer.size')
+SAME_CHOICE = 140 / 150
+POINT = 0.01
+JOBS_FOR_MEANS = 10
+SWEEP = """version: 1
+name: file
+scenario: job.yaml
+failure: crash
+fixes: advised
+axes: [{path: min-pause, values: [%s]}]
+"""
+# The advice cannot know these addresses, and writes nothing until the owner has set them.
+CONFIG = """execution.runtime-mode: BATCH
+high-availability.type: NONE
+high-availability.storageDir: %s/ha
+high-availability.zookeeper.quorum: zk:2181
+"""
+STORAGES = {'hdfs': 'hdfs://', 'nfs': 'file:///mnt', 's3': 's3://bucket'}
 
 
-class Cell(NamedTuple):
+class Figures(NamedTuple):
+    """Means over the failure types."""
     failed: float
     wrong: float
-    bad: float
+    silent: float  # finished with wrong output
     lost_ns: float
+    faultless_ns: float
 
 
 class Result(NamedTuple):
     kind: str
-    tables: dict[str, list[Cell]]  # as written, previous and new; by failure type
-    is_stable: bool
+    has_defaults: bool
+    written: Figures
+    previous: Figures
+    new: Figures
+    choices: list[str]  # by seed
+    has_same_fixes: bool  # on all seeds
     routes_agree: bool
+    must_decide: bool
+    excess: float  # over the limits of the first two steps
+    red_commands: list[str]  # of the CI after each choice
 
 
-def run(program: str, folder: pathlib.Path, *words: object) -> str:
-    done = subprocess.run([program, *map(str, words)], cwd=folder, capture_output=True, text=True,
-                          check=False)
-    if done.returncode not in (0, 1, 4):
-        sys.exit(f'{words}: {done.stderr}')
-    return done.stdout
+class Program(NamedTuple):
+    path: str
+    folder: pathlib.Path
+
+    def run(self, *words: object) -> 'subprocess.CompletedProcess[str]':
+        done = subprocess.run([self.path, *map(str, words)], cwd=self.folder, capture_output=True,
+                              text=True, check=False)
+        if done.returncode not in (0, 1, 4):
+            sys.exit(f'{words}: {done.stderr}')
+        return done
+
+    def advise(self, *words: object) -> Any:
+        return json.loads(self.run('advise', 'job.yaml', *words, '-j1', '--format=json').stdout)
+
+    def sweep(self, database: str, name: str, *words: object) -> Any:
+        self.run('sweep', *words, '-j1')
+        return json.loads(self.run('recommend', database, '--sweep', name, '--format=json').stdout)
+
+    def summarize(self, *words: object) -> Any:
+        text = self.run('run', *words, '--runs', RUNS, '--seed', UNSEEN_SEED, '-j1',
+                        '--invariants=off', '--format=json').stdout
+        # Parsing the single runs would take longer than making them.
+        return json.JSONDecoder().raw_decode(text, text.index('{"runs":'))[0]
 
 
-def ask(program: str, folder: pathlib.Path, *words: object) -> Any:
-    if words[0] == 'sweep':
-        (folder / 'sweep.db').unlink(missing_ok=True)
-        run(program, folder, *words, '-j', 1, '--db', 'sweep.db')
-        return json.loads(run(program, folder, 'recommend', 'sweep.db', '--format', 'json'))
-    return json.loads(run(program, folder, *words, '-j', 1, '--format', 'json'))
-
+# --- one job -------------------------------------------------------------------------------------
 
 def options_of(answer: Any) -> dict[str, str]:
     return {line['key']: json.dumps(line['value']) for line in answer['lines']}
@@ -66,80 +106,162 @@ def fixes_of(answer: Any) -> dict[str, str]:
     return {key: value for key, value in options_of(answer).items() if not key.endswith(TUNED)}
 
 
-def simulate(program: str, folder: pathlib.Path, text: str) -> list[Cell]:
-    (folder / 'pasted.yaml').write_text(text)
+def chosen_row(answer: Any) -> Any:
+    return next(row for row in answer['choices'] if row['verdict'] == 'recommended')
+
+
+def must_decide(answer: Any) -> bool:
+    return any(row['needs_acceptance']
+               and chosen_row(answer)['failed_ppm'] - row['failed_ppm'] > 50_000
+               for row in answer['choices'])
+
+
+def simulate(program: Program, text: str, has_faults: bool) -> Figures:
+    (program.folder / 'pasted.yaml').write_text(text)
     cells = []
-    for failure in TYPES:
-        summary = ask(program, folder, 'run', 'pasted.yaml', '--failure', failure, '--runs', RUNS,
-                      '--seed', UNSEEN_SEED)
-        failed = sum(each['state'] != 'FINISHED' for each in summary['runs'])
-        summary = summary['summary']
-        cells.append(Cell(failed / RUNS, summary['wrong_output'] / RUNS,
-                          1 - summary['outcomes']['finished'] / RUNS,
-                          summary['metrics']['lost_work_ns']['mean']))
-    return cells
+    for failure in TYPES + ('scenario',) * has_faults:
+        summary = program.summarize('pasted.yaml', '--failure', failure)
+        outcomes, metrics = summary['outcomes'], summary['metrics']
+        cells.append(((outcomes['failed'] + outcomes['hung']) / RUNS,
+                      summary['wrong_output'] / RUNS, outcomes['wrong-output'] / RUNS,
+                      metrics['lost_work_ns']['mean'], metrics['faultless_makespan_ns']['mean']))
+    return Figures(*map(statistics.fmean, zip(*cells, strict=True)))
 
 
-def compare(seed: int, folder: pathlib.Path, arguments: argparse.Namespace) -> Result:
-    job = draw_job(seed)
-    (folder / 'job.yaml').write_text(job.text())
-    new = ask(arguments.program, folder, 'advise', 'job.yaml')
-    previous = ask(arguments.previous, folder, 'advise', 'job.yaml')
-    texts = {'as written': job.text(), 'previous': job.text(options_of(previous)),
-             'new': job.text(options_of(new))}
-    tables = {text: simulate(arguments.program, folder, text) for text in set(texts.values())}
-    seeds = [['advise', 'job.yaml', '--seed', other] for other in range(2, arguments.seeds + 1)]
-    routes = [['sweep', 'job.yaml'], ['sweep', 'job.yaml', f'--vary=min-pause={job.pauses}']]
-
-    def agree(commands: list[Any]) -> bool:
-        return all(fixes_of(ask(arguments.program, folder, *words)) == fixes_of(new)
-                   for words in commands)
-
-    return Result(job.kind, {name: tables[text] for name, text in texts.items()}, agree(seeds),
-                  agree(routes if arguments.routes else []))
+def least_wrong_output(answers: list[Any]) -> float:
+    """Of the choices that pass the first step, as a mean over the tables of these answers."""
+    return statistics.fmean(
+        min(row['wrong_output_ppm'] for row in answer['choices']
+            if row['verdict'] not in ('wrong-output', 'slows-job', 'harmful-tuning', 'not-compared'))
+        for answer in answers) / 1e6
 
 
-def excess(result: Result) -> float:
-    """By how much the new answer exceeds a limit of the decision's first step."""
-    return max(max(new.bad - old.bad - 0.03,
-                   new.wrong - old.wrong - 0.01 - max(0, old.failed - new.failed) / 50)
-               for old, new in zip(result.tables['as written'], result.tables['new'], strict=True))
+def find_excess(written: Figures, new: Figures, least_wrong: float) -> float:
+    return max(new.faultless_ns / written.faultless_ns - 1.05,
+               new.silent - POINT if written.silent == 0 else -1,
+               new.wrong - 1.25 * least_wrong - POINT)
 
 
-def describe(results: list[Result], name: str) -> str:
-    cells = [cell for result in results for cell in result.tables[name]]
-    lost = statistics.fmean(result.tables[name][0].lost_ns for result in results) / 6e10
-    return (f'{name:10}  {statistics.fmean(cell.failed for cell in cells):6.1%} failed  '
-            f'{statistics.fmean(cell.wrong for cell in cells):6.2%} wrong  '
-            f'{lost:6.2f} slot-min lost in a crash')
+def follow_into_ci(program: Program, job: Job) -> Iterator[str]:
+    """Writes each choice of the owner, and yields the commands of a CI that then do not pass."""
+    storage = next(uri for name, uri in STORAGES.items() if f'profile: {name}' in job.body)
+    for number, words in enumerate([[], ['--accept', 'SINK-TWICE']]):
+        project = Program(program.path, program.folder / f'choice-{number}')
+        project.folder.mkdir()
+        (project.folder / 'job.yaml').write_text(job.body + 'config-file: config.yaml\n')
+        (project.folder / 'config.yaml').write_text(CONFIG % storage)
+        project.run('advise', 'job.yaml', *words, '-j1', '--write')
+        for command in (['lint'], ['bless', '--why=First', '-j1'], ['check', '-j1']):
+            if project.run(*command, 'job.yaml').returncode != 0:
+                yield ' '.join([command[0], *words])
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
+def compare(seed: int, program: Program, previous: Program) -> Result:
+    job = draw_small_job(seed)
+    has_defaults = job.options['high-availability.type'] == 'NONE'
+    (program.folder / 'job.yaml').write_text(job.text())
+    (program.folder / 'file.yaml').write_text(SWEEP % job.pauses)
+    answer, *others = [program.advise('--seed', each) for each in range(1, SEEDS + 1)]
+    # The later sweeps take the runs that job.db already has.
+    routes = [program.sweep('job.db', 'job', 'job.yaml'),
+              program.sweep('job-2.db', 'job', 'job.yaml', f'--vary=min-pause={job.pauses}'),
+              program.sweep('job.db', 'file', 'file.yaml', '--db=job.db')]
+    texts = [job.text(), job.text(options_of(previous.advise())), job.text(options_of(answer))]
+    figures = {text: simulate(program, text, job.has_faults) for text in set(texts)}
+    written, old, new = (figures[text] for text in texts)
+    return Result(
+        job.kind, has_defaults, written, old, new,
+        [chosen_row(each)['row'] for each in (answer, *others)],
+        all(fixes_of(each) == fixes_of(answer) for each in others),
+        all(fixes_of(each) == fixes_of(answer) for each in routes), must_decide(answer),
+        find_excess(written, new, least_wrong_output(others)),
+        list(follow_into_ci(program, job)) if has_defaults and job.kind != KINDS[0] else [])
+
+
+# --- all jobs ------------------------------------------------------------------------------------
+
+def interval(values: list[float]) -> tuple[float, float]:
+    """The mean, and half the width of its 95% confidence interval."""
+    return statistics.fmean(values), 2 * statistics.stdev(values) / math.sqrt(len(values))
+
+
+def lost_ratio(figures: Figures, base: Figures) -> float:
+    """As a logarithm, so that a short job counts as much as a long one."""
+    return math.log(max(figures.lost_ns, 1) / max(base.lost_ns, 1))
+
+
+def print_means(results: list[Result]) -> None:
+    print('| Options | Sink | Jobs | Failed runs, % | Wrong output, % | Finished with it, % '
+          '| Lost work, % |\n|---|---|--:|--:|--:|--:|--:|')
+    for has_defaults, options in (False, 'High availability'), (True, "Flink's defaults"):
+        for kind in KINDS:
+            group = [each for each in results if each[:2] == (kind, has_defaults)]
+            if not group:
+                continue
+            columns = [[getattr(each, name) for each in group]
+                       for name in ('written', 'previous', 'new')]
+            cells = [' / '.join(f'{100 * statistics.fmean(row[i] for row in column):.1f}'
+                                for column in columns) for i in range(3)]
+            lost = [statistics.fmean(map(lost_ratio, column, columns[0])) for column in columns]
+            cells.append(' / '.join(f'{100 * math.exp(each):.0f}' for each in lost))
+            print('|', ' | '.join([options, kind.capitalize(), str(len(group)), *cells]), '|')
+
+
+def judge_means(results: list[Result]) -> Iterator[tuple[bool, str]]:
+    for kind in KINDS:
+        group = [each for each in results if each.kind == kind and not each.has_defaults]
+        if len(group) < JOBS_FOR_MEANS:
+            continue
+        for name, unit, changes in (
+                ('failed runs', ' points', [each.new.failed - each.previous.failed
+                                            for each in group]),
+                ('lost work', '%', [lost_ratio(each.new, each.previous) for each in group])):
+            mean, error = interval(changes)
+            yield (mean < 0 if kind == 'committer' else mean - error <= 0,
+                   f'{kind}: {name} change by {100 * mean:+.1f} ± {100 * error:.1f}{unit}')
+
+
+def judge(results: dict[int, Result]) -> Iterator[tuple[bool, str]]:
+    """Yields whether each criterion is met, and its figures."""
+    yield from judge_means(list(results.values()))
+    for text, missed in (
+            ("with Flink's defaults, neither fixes nor a decision",
+             lambda each: each.has_defaults and each.choices[0] in ('current', 'as-written')
+             and not each.must_decide),
+            ('a choice fails the CI', lambda each: each.red_commands),
+            ('over a point above a limit', lambda each: each.excess > POINT),
+            ('other fixes on another route', lambda each: not each.routes_agree)):
+        seeds = [seed for seed, each in results.items() if missed(each)]
+        yield not seeds, f'{text}: {len(seeds)} jobs {seeds or ""}'
+    n_stable = sum(len(set(each.choices)) == 1 for each in results.values())
+    yield (n_stable >= math.floor(SAME_CHOICE * len(results)),
+           f'the same choice on {SEEDS} seeds: {n_stable} jobs; the same fixes: '
+           f'{sum(each.has_same_fixes for each in results.values())}')
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__,
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument('program')
     parser.add_argument('previous')
     parser.add_argument('jobs', type=int)
     parser.add_argument('first_seed', type=int)
-    parser.add_argument('--seeds', type=int, default=1)
-    parser.add_argument('--routes', action='store_true')
     arguments = parser.parse_args()
-    results = []
+    results = {}
     for seed in range(arguments.first_seed, arguments.first_seed + arguments.jobs):
-        with tempfile.TemporaryDirectory() as folder:
-            result = compare(seed, pathlib.Path(folder), arguments)
-        results.append(result)
-        print(seed, result.kind, describe([result], 'previous'), describe([result], 'new'),
-              f'excess {excess(result):.1%}', result.is_stable, result.routes_agree, sep=' | ',
-              file=sys.stderr, flush=True)
-    for kind in KINDS:
-        for name in results[0].tables:
-            print(f'{kind:16}', describe([each for each in results if each.kind == kind], name))
-    print(f'Largest excess over a limit: {max(map(excess, results)):.1%}')
-    if arguments.seeds > 1:
-        print(f'Same fixes on all seeds: {sum(each.is_stable for each in results)} jobs')
-    if arguments.routes:
-        print(f'Same fixes on all routes: {sum(each.routes_agree for each in results)} jobs')
+        with tempfile.TemporaryDirectory() as name:
+            results[seed] = compare(seed, Program(arguments.program, pathlib.Path(name)),
+                                    Program(arguments.previous, pathlib.Path(name)))
+        print(seed, json.dumps(results[seed]), file=sys.stderr, flush=True)
+    print('As written / previous / new:')
+    print_means(list(results.values()))
+    print(f'Largest excess over a limit: {max(each.excess for each in results.values()):.1%}')
+    print(f'Asked to decide: {sum(each.must_decide for each in results.values())} jobs')
+    criteria = list(judge(results))
+    for is_met, text in criteria:
+        print('Met:   ' if is_met else 'Missed:', text)
+    return 0 if all(is_met for is_met, _ in criteria) else 1
 
 
 if __name__ == '__main__':
-    main()
+    sys.exit(main())

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Generates the jobs of pastes.py. They have Flink's default options, apart from a few."""
+"""Generates the jobs of pastes.py and advice_quality.py. Most options have Flink's defaults."""
 import dataclasses
 import random
+import re
 
 RECOVERY = 'execution.batch.job-recovery.enabled'
 KINDS = ('no sink', 'committer', 'no transactions')
@@ -12,6 +13,7 @@ OWN_FAULTS = (
     '[{every: {exponential: {mean: 3 min}}, freeze: taskmanager, for: 55 s}]',
     '[{at: {values: [40 s, 100 s, 170 s]}, kill: taskmanager}]',
     '[{every: {exponential: {mean: 6 min}}, kill: jobmanager}]')
+LONGER = 20  # the factor from a job of minutes to one of hours
 
 
 @dataclasses.dataclass
@@ -80,3 +82,18 @@ def draw_job(seed):
     return Job(kind, workers, options, bool(faults), body,
                pauses=', '.join(draw.sample(['2 s', '5 s', '10 s', '30 s', '1 min'], 2)),
                heartbeats=', '.join(draw.sample(['30 s', '70 s', '90 s', '2 min'], 2)))
+
+
+def draw_small_job(seed):
+    """A job with few subtasks. A third take hours, and a fifth have only Flink's defaults."""
+    job = draw_job(seed)
+    job.workers = 2 + job.workers % 2
+    job.body = re.sub(r'workers: \d+', f'workers: {job.workers}', job.body)
+    job.body = re.sub(r'(parallelism|splits): (\d+)',
+                      lambda m: f'{m[1]}: {min(int(m[2]), 2 + int(m[2]) // 8)}', job.body)
+    if seed // 3 % 3 == 0:
+        job.body = re.sub(r'(median: |mean: |values: \[|s, (?=\d))(\d+)',
+                          lambda m: f'{m[1]}{int(m[2]) * LONGER}', job.body)
+    if seed % 5 == 0:
+        job.options = {'high-availability.type': 'NONE'}
+    return job

@@ -114,7 +114,8 @@ static bool take_step(struct sweep_campaign *campaign, uint32_t step, struct sea
     memset(outcome->states, 0, sizeof(outcome->states));
     outcome->bugs = 0;
     outcome->wrong = 0;
-    return sweep_run_one(campaign, sweep, search->runs) && choose_centers(campaign, step, search);
+    return sweep_run_one(campaign, sweep, search->runs) &&
+           (step + 1 == sweep->n_axes || choose_centers(campaign, step, search));
 }
 
 bool sweep_search(struct sweep_campaign *campaign)

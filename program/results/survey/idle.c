@@ -11,6 +11,7 @@
 // Conditions on a point's resolved scenario. A path has a fault's name, or else its index.
 #define IS_RANDOM_SQL "instr(point.scenario, char(10) || 'history-start = random')"
 #define LISTS_SQL(fault) "point.scenario GLOB '*faults.' || " fault " || '.at = {[tv]*'"
+#define STARTS_RANDOMLY_SQL IS_RANDOM_SQL " AND (" LISTS_SQL("f.name") " OR " LISTS_SQL("f.n") ")"
 
 static int read_history_runs(const struct survey *survey, uint32_t *runs)
 {
@@ -27,16 +28,17 @@ static int read_history_runs(const struct survey *survey, uint32_t *runs)
 static int load_faults(struct survey *survey, uint32_t history_runs)
 {
     struct results_statement s;
+    // The scenario is joined last, so that the grouping does not copy it for every run.
     survey_statement(
         survey, &s,
-        "SELECT point_id, fault.name, count(operations) > 0, count(*),"
-        " sum(injections = 0), total(injections > 0 AND operations = 0),"
-        " count(*) OVER (PARTITION BY point_id), total(history_failures > 0),"
-        " " IS_RANDOM_SQL " AND (" LISTS_SQL("fault.name") " OR " LISTS_SQL(
-            "fault.n") ")"
-                       " FROM fault JOIN run ON run.id = run_id"
-                       " JOIN point ON point.id = point_id WHERE %s GROUP BY point_id, fault.n"
-                       " ORDER BY point_id, fault.n");
+        "SELECT point_id, f.name, is_storage, runs, missed, idle,"
+        " count(*) OVER (PARTITION BY point_id), hits, " STARTS_RANDOMLY_SQL
+        " FROM (SELECT point_id, fault.n, fault.name, count(operations) > 0 AS is_storage,"
+        "  count(*) AS runs, sum(injections = 0) AS missed,"
+        "  total(injections > 0 AND operations = 0) AS idle, total(history_failures > 0) AS hits"
+        "  FROM fault JOIN run ON run.id = run_id JOIN point ON point.id = point_id WHERE %s"
+        "  GROUP BY point_id, fault.n) AS f JOIN point ON point.id = point_id"
+        " ORDER BY point_id, f.n");
     while (results_statement_row(&s)) {
         uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
         if (index == SURVEY_NONE) {
