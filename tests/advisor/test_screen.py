@@ -112,7 +112,7 @@ class Decide(Case):
 
 class Failures(Case):
     def test_the_answer_names_the_failures_and_the_options_keep_their_costs(self):
-        self.start('kafka', HA)
+        self.start('kafka', SAFE)
         screen = self.screen(*ADVISE)
         self.assertLessEqual(len(screen.split('\n\n')[0].splitlines()), 5)
         wording.check('The answer names the failures that end the job, and the silent duplicates',
@@ -147,7 +147,7 @@ class Failures(Case):
         self.assertIn('--accept', self.command(screen, 'SINK-TWICE'))
 
     def test_a_sink_that_is_not_simulated_is_unknown(self):
-        self.start(None, SAFE, extra='  overwrite: true\n')
+        self.start(None, SAFE, extra='  overwrite: true\n  publish: 30 s\n')
         self.assertIsNotNone(self.user.json(*ADVISE)['unsimulated_damage'])
         screen = self.screen(*ADVISE, '--verbose')
         self.assertEqual(self.cells(screen, 'JobManager crash')[2], 'unknown')
@@ -159,7 +159,7 @@ class Failures(Case):
         self.assertRegex(self.cells(screen, 'Per run of the job')[1], r'^[\d.]+% -> 0%$')
 
     def test_zookeeper_limits_the_pause_that_is_tolerated(self):
-        self.start(None, SAFE)
+        self.start(None, SAFE | {'restart-strategy.type': 'exponential-delay'})
         arguments = (*ADVISE, '--longest-pause=60s')
         sentence = wording.sentence(self.screen(*arguments), 'maxSessionTimeout to')
         remedy = re.search(r'--set (\S+)\.$', sentence)[1]
@@ -211,7 +211,7 @@ class Reasons(Case):
     def test_lint_names_the_risk_of_a_fix_and_not_the_rule_of_the_advice(self):
         self.start('kafka', {})
         wording.check('lint names the risk of a fix, and leaves the choice to advise',
-                      wording.sentence(self.user.run('lint', 'job.yaml', codes=(1,)).stdout,
+                      wording.sentence(self.user.run('lint', 'job.yaml', codes=(1,)).stderr,
                                        'the fix can add', 'recoup advise'))
 
 

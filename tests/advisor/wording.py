@@ -35,7 +35,7 @@ def headline(screen):
 
 def opening(screen):
     """What the advice says before its first table or its options."""
-    return re.split(r'(?m)^(?:Mean of all failure|Per month|(?:Add|Replace|Change|Wrote) )',
+    return re.split(r'(?m)^(?:Shares of the runs|Now  |Now -> |(?:Add|Replace|Change|Wrote) )',
                     screen)[0]
 
 

@@ -30,7 +30,7 @@ class Fixes(Case):
         self.user.write('study.yaml', 'version: 1\nname: study\nscenario: job.yaml\n'
                         'failure: crash\nfixes: advised\nwhere: min-pause < 3 min\n'
                         'axes: [{path: min-pause, values: [10 s]}]\n')
-        self.assertRegex(self.sweep('study.yaml'), r'^Apply \d fixes, and set min-pause to 10 s\.')
+        self.assertRegex(self.sweep('study.yaml'), r'^The best row has min-pause 10 s\.')
 
     def test_wrong_uses_are_rejected(self):
         for text, words, expected in (
@@ -95,7 +95,7 @@ class Screen(Case):
         job = (JOBS / 'zookeeper.yaml').read_text()
         self.user.write('job.yaml', job.replace('standby: true', 'standby: false'))
         screen = self.sweep('job.yaml', '--vary=min-pause=10s', '--runs=3')
-        self.assertRegex(unwrapped(screen.partition('\n\n')[0]), '100% of the runs still fail')
+        self.assertRegex(unwrapped(screen.partition('\n\n')[0]), '3 of 3 runs (failed|hung)')
         self.assertIn('standby', screen)
 
     def test_failures_of_other_types_are_named(self):

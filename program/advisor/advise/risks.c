@@ -112,6 +112,10 @@ static void note_added_wrong_output(struct advice *advice)
         const struct choice_cell *before = &advice->rows[ADVICE_AS_WRITTEN].cells[type];
         const struct choice_cell *after = &advice->rows[advice->chosen].cells[type];
 
+        // A rise by a quarter or less is within what the choice takes as equal.
+        if (4 * after->wrong <= 5 * before->wrong) {
+            return;
+        }
         hazard_cost(&noted->fix,
                     HAZARD_CHECK_LEAD "you can tolerate wrong output in %" PRIu32 " instead of "
                                       "%" PRIu32 " of %" PRIu32 " runs %s.",

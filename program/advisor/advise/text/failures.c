@@ -217,7 +217,7 @@ static void describe_size(const struct advice_damage *damage, enum advice_damage
     results_text_add(text, kind == ADVICE_DAMAGE_LEFT ? " for its rerun to repeat" : "");
 }
 
-// A kind of damage that the shown row lacks has its size in the job as written.
+// Each kind has its size in the row that shows it more often.
 static void add_damage(const struct advice *advice, struct document *document)
 {
     const struct advice_damage *shown = &advice->rows[advice_shown_row(advice)].damage;
@@ -226,7 +226,8 @@ static void add_damage(const struct advice *advice, struct document *document)
     struct results_text text = {0};
 
     for (enum advice_damage_kind kind = 0; kind < ADVICE_DAMAGE_KINDS; kind++) {
-        const struct advice_damage *damage = shown->of[kind].runs > 0 ? shown : written;
+        const struct advice_damage *damage =
+            shown->of[kind].runs >= written->of[kind].runs ? shown : written;
 
         if (damage->of[kind].runs > 0) {
             describe_size(damage, kind, &text);
@@ -255,7 +256,11 @@ static void add_remedy(const struct advice *advice, struct document *document)
     if (!advice->prefers_compaction && !advice_accepts_duplicates(advice) &&
         advice_find_types(advice, advice_shown_row(advice), ADVICE_WRONG, 0) != 0 &&
         hazard_test(&context, hazard_find("SINK-TWICE"), &finding) && finding.remedy != NULL) {
-        results_text_add(&text, finding.remedy);
+        // The rule's own remedy for these sinks takes three lines.
+        results_text_add(&text, hazard_job_has(&context.job, JOB_DIRECT_WRITER)
+                                    ? "Give a table a primary key, or let a stream's readers drop "
+                                      "duplicates."
+                                    : finding.remedy);
     }
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Remedy", &text);
 }

@@ -154,11 +154,29 @@ static void add_worst_condition(const struct survey *survey, struct document *do
     }
 }
 
+static void add_bad_runs(const struct tradeoff *t, struct document *document)
+{
+    const struct choice_cell cell = tradeoff_count(&t->survey->points[t->center]);
+    const struct results_outcomes *outcomes = &t->survey->points[t->center].outcomes;
+    struct results_text text = {0};
+
+    if (cell.bad == 0) {
+        return;
+    }
+    results_text_add(&text, t->best != SURVEY_NONE ? "In the best row, " : "In one row, ");
+    results_outcomes_explain(outcomes, &text);
+    results_text_char(&text, '.');
+    if (cell.wrong > outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT]) {
+        results_text_format(&text,
+                            " With the failed runs that left rows, %" PRIu32 " have wrong output.",
+                            cell.wrong);
+    }
+    document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+}
+
 static void add_answer(const struct study *study, struct document *document)
 {
     const struct tradeoff *t = &study->tradeoffs[study->shown];
-    const struct choice_cell cell = tradeoff_count(&t->survey->points[t->center]);
-    const struct results_outcomes *outcomes = &t->survey->points[t->center].outcomes;
     struct results_text text = {0};
 
     study_describe_answer(study, &text);
@@ -175,16 +193,8 @@ static void add_answer(const struct study *study, struct document *document)
     document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
     if (t->gap == TRADEOFF_NO_SETTINGS) {
         add_worst_condition(study->survey, document);
-    } else if (cell.bad > 0) {
-        results_text_add(&text, t->best != SURVEY_NONE ? "In the best row, " : "In one row, ");
-        results_outcomes_explain(outcomes, &text);
-        results_text_char(&text, '.');
-        if (cell.wrong > outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT]) {
-            results_text_format(
-                &text, " With the failed runs that left rows, %" PRIu32 " have wrong output.",
-                cell.wrong);
-        }
-        document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+    } else {
+        add_bad_runs(t, document);
     }
 }
 
@@ -202,6 +212,7 @@ static void add_varied_answer(const struct study *study, struct document *docume
         results_text_add(&text, " The advice below does not use that row.");
     }
     document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
+    add_bad_runs(t, document);
 }
 
 // --- the command ---------------------------------------------------------------------------------

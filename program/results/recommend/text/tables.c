@@ -178,6 +178,16 @@ static bool is_column(const struct table *table, uint32_t axis)
     return table->t != NULL ? tradeoff_is_varied(own) : own->is_condition && own->n_values > 1;
 }
 
+static uint32_t count_columns(const struct table *table)
+{
+    uint32_t n = 0;
+
+    for (uint32_t a = 0; a < table->survey->n_axes; a++) {
+        n += is_column(table, a);
+    }
+    return n;
+}
+
 // Appends the values of a point, or with NULL the names of their axes.
 static void add_values(struct table *table, const struct survey_point *point)
 {
@@ -361,8 +371,10 @@ static void add_table(struct table *table, enum document_length from, enum docum
     char alignment[16] = "l";
 
     table->is_verbose = from == DOCUMENT_VERBOSE;
-    // A screen has room for the wrong output or for the change.
-    table->has_change = survey->fixed != SURVEY_NONE && (table->is_verbose || !table->has_wrong);
+    // A screen has room for the change unless it has the wrong output, or many values in a row.
+    const bool is_wide = table->has_wrong || (!has_sections && count_columns(table) > 2);
+
+    table->has_change = survey->fixed != SURVEY_NONE && (table->is_verbose || !is_wide);
     if (!has_sections || add_lines(table, to) == 0) {
         n_omitted = add_points(table, table->is_verbose ? VERBOSE_ROWS_MAX : GRID_ROWS_MAX);
     }
