@@ -28,6 +28,7 @@ enum document_kind {
 // A screen has the greatest length up to DOCUMENT_FULL that fits.
 enum document_length {
     DOCUMENT_SHORTEST,
+    DOCUMENT_SHORTER,
     DOCUMENT_SHORT,
     DOCUMENT_ROWS, // the short one with more rows in its tables
     DOCUMENT_MEDIUM,

@@ -35,7 +35,7 @@ static void print_headline(const struct fleet_answer *a, struct results_page *pa
     struct document document = {0};
 
     advice_add_answer(a->advice, results_text_string(&subject), &document);
-    advice_add_failures(a->advice, &document);
+    advice_add_failures(a->advice, DOCUMENT_SHORTEST, &document);
     advice_add_choices(a->advice, &document);
     advice_add_decision(a->advice, &document);
     print_part(&document, page);

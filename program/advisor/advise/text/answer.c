@@ -188,9 +188,17 @@ static void describe_wrong_output(const struct advice *advice, struct results_te
     if (!(share > 0)) {
         return;
     }
-    results_text_format(text, "Up to %s of the runs have wrong output%s",
-                        advice_percent(share).text,
-                        has_right_choice(advice) ? "" : ", and no option prevents that");
+    const double before = advice_share(advice, ADVICE_AS_WRITTEN, worst, ADVICE_WRONG);
+
+    if (share > 2 * before) {
+        results_text_format(text, "These options raise wrong output from %s to %s of the runs %s",
+                            advice_percent(before).text, advice_percent(share).text,
+                            scenario_failure_occasion(worst).text);
+    } else {
+        results_text_format(text, "Up to %s of the runs have wrong output%s",
+                            advice_percent(share).text,
+                            has_right_choice(advice) ? "" : ", and no option prevents that");
+    }
     describe_cause(&advice->effects[worst].recommended.outcomes, true, text);
     results_text_char(text, '.');
     if (find_silenced(advice) != 0) {

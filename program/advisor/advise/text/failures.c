@@ -56,7 +56,8 @@ bool advice_gets_worse(const struct advice *advice, enum scenario_failure_type t
             advice_adds_delay(advice, type) || costs_more(advice, type, RESULTS_COST_LOST_WORK));
 }
 
-static void add_worse(const struct advice *advice, struct document *document)
+static void add_worse(const struct advice *advice, enum document_length from,
+                      struct document *document)
 {
     struct results_text text = {0};
 
@@ -70,7 +71,7 @@ static void add_worse(const struct advice *advice, struct document *document)
     } else if (advice_adds_delay(advice, SCENARIO_FAILURE_WORKER_LOST) && advice->n_remedies == 0) {
         results_text_add(&text, " For lost TaskManagers, see: recoup help WORKER-LOST");
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, WORSE_MARK, &text);
+    document_add(document, DOCUMENT_NOTE, from, WORSE_MARK, &text);
 }
 
 // --- the table -----------------------------------------------------------------------------------
@@ -168,7 +169,8 @@ static void add_each_run(const struct advice *advice, struct results_text *text)
     add_costs(advice, means[ADVISE_TOTAL_LOST_NS], means[ADVISE_TOTAL_DELAY_NS], text);
 }
 
-static void add_table(const struct advice *advice, struct document *document)
+static void add_table(const struct advice *advice, enum document_length from,
+                      struct document *document)
 {
     const enum advice_row_id shown = advice_shown_row(advice);
     const bool has_wrong = shows_wrong_output(advice);
@@ -192,7 +194,7 @@ static void add_table(const struct advice *advice, struct document *document)
         }
     }
     add_each_run(advice, &text);
-    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, has_wrong ? "lrrrr" : "lrrr", &text);
+    document_add(document, DOCUMENT_TABLE, from, has_wrong ? "lrrrr" : "lrrr", &text);
 }
 
 // --- the damage ----------------------------------------------------------------------------------
@@ -218,7 +220,8 @@ static void describe_size(const struct advice_damage *damage, enum advice_damage
 }
 
 // Each kind has its size in the row that shows it more often.
-static void add_damage(const struct advice *advice, struct document *document)
+static void add_damage(const struct advice *advice, enum document_length from,
+                       struct document *document)
 {
     const struct advice_damage *shown = &advice->rows[advice_shown_row(advice)].damage;
     const struct advice_damage *written = &advice->rows[ADVICE_AS_WRITTEN].damage;
@@ -243,11 +246,13 @@ static void add_damage(const struct advice *advice, struct document *document)
         results_text_add(&text, "No run had wrong output, but a failure at the wrong moment can "
                                 "make this sink repeat rows (SINK-TWICE).");
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Damage", &text);
+    document_add(document, DOCUMENT_NOTE, unsimulated != NULL ? DOCUMENT_SHORTEST : from, "Damage",
+                 &text);
 }
 
 // The command of the row with compaction follows later, and says the same.
-static void add_remedy(const struct advice *advice, struct document *document)
+static void add_remedy(const struct advice *advice, enum document_length from,
+                       struct document *document)
 {
     const struct hazard_context context = advice_context_with_plan(advice);
     struct hazard_finding finding;
@@ -262,7 +267,7 @@ static void add_remedy(const struct advice *advice, struct document *document)
                                       "duplicates."
                                     : finding.remedy);
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Remedy", &text);
+    document_add(document, DOCUMENT_NOTE, from, "Remedy", &text);
 }
 
 // ZooKeeper's client gives up after two thirds of a session, and its last ping can be a third ago.
@@ -298,13 +303,14 @@ static void add_pause(const struct advice *advice, struct document *document)
                  "Pause", &text);
 }
 
-void advice_add_failures(const struct advice *advice, struct document *document)
+void advice_add_failures(const struct advice *advice, enum document_length from,
+                         struct document *document)
 {
     if (advice_has_runs(advice)) {
-        add_table(advice, document);
-        add_worse(advice, document);
-        add_damage(advice, document);
-        add_remedy(advice, document);
+        add_table(advice, from, document);
+        add_worse(advice, from, document);
+        add_damage(advice, from + 1, document);
+        add_remedy(advice, from + 1, document);
         add_pause(advice, document);
     }
 }

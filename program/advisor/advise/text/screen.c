@@ -165,11 +165,11 @@ void advice_add_next(bool offers_write, struct document *document)
     document_add(document, DOCUMENT_NOTE, DOCUMENT_VERBOSE, "Next", &text);
 }
 
-// In a sweep, its own tables come before the costs of the options.
+// A sweep needs room for its own tables, so it keeps less of the advice.
 uint32_t advice_add_summary(const struct advice *advice, struct document *document)
 {
     advice_add_answer(advice, advice->job.scenario.name, document);
-    advice_add_failures(advice, document);
+    advice_add_failures(advice, DOCUMENT_SHORTER, document);
     advice_add_choices(advice, document);
     const uint32_t n_leading = document->n_blocks;
 
@@ -189,7 +189,7 @@ void advice_print(const struct advice *advice, const struct advice_write *write,
 
     results_page_init(&part, &text, &page->style);
     advice_add_answer(advice, advice->job.scenario.name, &document);
-    advice_add_failures(advice, &document);
+    advice_add_failures(advice, DOCUMENT_SHORTEST, &document);
     add_month(advice, &part, &document);
     advice_add_choices(advice, &document);
     advice_add_decision(advice, &document);

@@ -26,8 +26,10 @@ void advice_sweep_json(const struct advice *advice, struct results_text *text);
 
 // Appends the answer, what it adds, and what still fails. `subject` names the job or the jobs.
 void advice_add_answer(const struct advice *advice, const char *subject, struct document *document);
-// Appends a line for each failure type, and the notes on them.
-void advice_add_failures(const struct advice *advice, struct document *document);
+// Appends a line for each failure type, in the lengths from `from` on. The next length adds the
+// notes on the damage.
+void advice_add_failures(const struct advice *advice, enum document_length from,
+                         struct document *document);
 // Appends the rows between which the rule has chosen, for --verbose.
 void advice_add_choices(const struct advice *advice, struct document *document);
 // Appends both choices of the answer "Decide". Any other answer has none.
