@@ -289,7 +289,8 @@ class Sweeps(Case):
         name = self.user.write(*formats.application(options, '1.20'))
         job = ('job.yaml', '--config', name, '--runs', 12)
         screen = self.user.run('sweep', *job, '--vary', 'min-pause=1min,10min').stdout
-        wording.check('The sweep leads with its fixes and their gain', wording.opening(screen))
+        wording.check('The sweep leads with its fixes and their gain',
+                      wording.sentence(screen, 'Apply ', 'crash then loses'))
         report = self.user.run('report', 'job.db', '--format', 'md').stdout
         self.assertIn(prose(screen).split('. ')[0], prose(report))
         swept, advice = self.user.json('recommend', 'job.db'), self.user.json('advise', *job)
@@ -303,7 +304,7 @@ class Sweeps(Case):
         self.user.run('sweep', 'job.yaml', *FLINK, '--vary', 'min-pause=0s,3min', '--runs', 12)
         answer = self.user.json('recommend', 'job.db', '--minimize', 'bytes')
         self.assertEqual(answer['best']['axes']['min-pause'], '3 min')
-        self.assertIn("--vary 'min-pause=3 min'", answer['command'])
+        self.assertIn("--set 'min-pause=3 min'", answer['command'])
 
     def test_an_objective_weighs_every_point_of_the_default_sweep(self):
         self.configure({**SAFE, PAUSE: '0 s'})

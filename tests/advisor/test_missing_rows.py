@@ -58,7 +58,10 @@ class Advice(Case):
     def test_the_headline_warns_if_job_recovery_is_enabled(self):
         screen = self.advise('forward.yaml', 'fixed.yaml')
         wording.check('The opening names the rows that can be lost', wording.opening(screen))
-        wording.check('The fix names its benefit and its cost', wording.comments(screen))
+        verbose = self.user.run('advise', 'forward.yaml', '--config=fixed.yaml', '--no-tune',
+                                '--verbose').stdout
+        wording.check('The fix names its benefit and its cost',
+                      wording.comments(verbose).partition(' (FORWARD-EDGE)')[0])
         self.assertNotIn('your decision', screen)
 
     def test_an_open_risk_is_in_the_verdict(self):

@@ -29,7 +29,7 @@ class OnePlan(Case):
     def plan(self, config, *more, runs=4):
         """The plan of advise, which the other commands must print too."""
         job = ('job.yaml', '--config', config, '--runs', runs, *more)
-        advised = plan_of(self.user.run('advise', *job).stdout)
+        advised = plan_of(self.user.run('advise', *job, '--verbose').stdout)
         self.assertTrue(advised)
         swept = plan_of(self.user.run('sweep', *job, '--db', 'a.db', '--verbose').stdout)
         self.assertEqual(swept, advised)
@@ -102,7 +102,7 @@ class OnePlan(Case):
         for title in 'null', 'true', '1e3':
             self.user.write('job.yaml', JOB.replace('name: job', f'name: "{title}"'))
             screen = self.user.run('advise', 'job.yaml', '--config', name, '--runs', 2).stdout
-            self.assertIn(f'Failed runs of {title} then', screen)
+            self.assertIn(f'Today, {title} fails', screen)
 
 
 class Costs(Case):

@@ -92,7 +92,7 @@ class Numbers(Case):
         self.assertAlmostEqual(rows[30]['lost_change_percent'], 100 * (
             3600e9 * rows[30]['lost_slot_hours'] / result['current']['lost_work_ns'] - 1), delta=1)
         (advised,) = (row for row in rows.values() if row['is_recommended'])
-        value, unit = re.search(r'loses ([\d.]+) slot-(\w+)', headline(screen)).groups()
+        value, unit = re.search(r'loses ([\d.]+) slot-(\w+)', unwrapped(screen)).groups()
         self.assert_rounds_to(advised['lost_slot_hours'] * PER_HOUR[unit], value)
 
     def test_the_reports_have_the_words_of_the_screen(self):
@@ -113,12 +113,9 @@ class Screens(Case):
         self.assertLessEqual(len(screen.splitlines()), 50)
         self.assertRegex(screen, r'\nResult +Fail: rows can be duplicated')
         # Each rule follows its description.
-        self.assertRegex(headline(screen), r'still have wrong output after a TaskManager loss'
-                                           r'[^.]*: [a-zA-Z ]+ \(SINK-TWICE\)')
+        self.assertRegex(headline(screen), r'wrong output[^:]*: [a-zA-Z ]+ \(SINK-TWICE\)')
         self.assertNotRegex(headline(screen), r'(?<![(\w-])[A-Z]{2,}-[A-Z]+')
-        self.assertRegex(screen, r'Failed +Wrong output +Lost .*\nAs written ')
-        for choice in 'Recommended', 'Accepting duplicate rows', 'All fixes, with enableCompact':
-            self.assertRegex(screen, rf'\n{choice} +[\d.]+% +[\d.]+% ')
+        self.assertRegex(screen, r'\n  recoup advise clicks.yaml --set \S+=all-to-all\n')
         self.assertIn('--accept SINK-TWICE', screen)
 
     def test_generated_jobs_fit_in_50_lines(self):
@@ -134,8 +131,8 @@ class Screens(Case):
         self.user.write('flink.yaml', UNFIXED)
         words = 'job.yaml', '--vary=min-pause=10s', '--runs=20'
         screen = self.user.run('sweep', *words, codes=(1,)).stdout
-        self.assertRegex(headline(screen), r'still have wrong output .*\(SINK-TWICE\)')
-        self.assertRegex(screen, 'Duplicate rows fail CI.* --accept SINK-TWICE')
+        self.assertRegex(headline(screen), r'wrong output .*\(SINK-TWICE\)')
+        self.assertRegex(screen, 'Duplicate rows fail CI.*\n.* --accept SINK-TWICE')
         accepted = self.sweep(*words, '--accept=SINK-TWICE')
         self.assertNotIn('fail CI', accepted)
         comment = re.search('# recoup: allow SINK-TWICE.*', accepted)[0]
@@ -185,7 +182,6 @@ class Routes(Case):
         plain = self.result()
         self.assertEqual(plain['lines'], [])
         self.assertIn(f'\n  {plain["command"]}\n', screen)
-        self.assertIn('flush-interval 100 ms', headline(screen))
         self.assertIn('flush-interval=100 ms', plain['command'])
 
     def test_the_command_runs(self):

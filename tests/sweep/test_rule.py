@@ -152,9 +152,9 @@ class Eligibility(Case):
                         'high-availability.storageDir: s3://bucket/ha\n')
         self.user.write('job.yaml', JOB + 'master: {standby: true}\n')
         opening = self.sweep_file(PAUSES).partition('\n\n')[0]
-        (row,) = self.query('SELECT * FROM v_setting WHERE is_recommended')
+        row = self.settings()[self.result()['best']]
         self.assertGreater(row['failed'], 20)
-        self.assertIn(f'In the best row, {row["failed"]} of 40 runs failed', opening)
+        self.assertIn(f'in the best row, {row["failed"]} of 40 runs failed', opening)
         self.assertEqual(self.result()['lines'], [])
 
     def test_an_objection_names_only_the_setting_at_fault(self):

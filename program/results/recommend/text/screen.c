@@ -289,7 +289,7 @@ void study_describe_command(const struct study *study, struct results_text *text
         original_command(survey, "advise", text);
         add_settings(t, "set", false, text);
         results_text_add(text, " --no-tune");
-    } else if (has_failing_best(study) || (t->gap == TRADEOFF_NO_GAP && t->best == survey->fixed)) {
+    } else if (t->gap == TRADEOFF_NO_GAP && t->best == survey->fixed) {
         original_command(survey, "advise", text);
     } else if (t->gap == TRADEOFF_NO_GAP) {
         original_command(survey, "sweep", text);
