@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares the advice of two programs on generated jobs.
 
-    advice_quality.py PROGRAM PREVIOUS JOBS FIRST-SEED
+    advice_quality.py PROGRAM PREVIOUS JOBS FIRST-SEED [-j N]
 
 Each answer is pasted into its job, and PROGRAM simulates the result under every failure type, on
 seeds that neither advice has seen. validation/advice.md describes the criteria. The exit code is 1
@@ -17,6 +17,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'tests' / 'sweep'))
@@ -29,6 +30,7 @@ RUNS = 200
 UNSEEN_SEED = 55_001
 SEEDS = 5
 TUNED = ('snapshot.min-pause', 'flush-interval', 'write-buffer.size')
+LEFT_OUT = ('wrong-output', 'slows-job', 'harmful-tuning', 'not-compared')  # before step 2
 SAME_CHOICE = 140 / 150
 POINT = 0.01
 JOBS_FOR_MEANS = 10
@@ -45,7 +47,7 @@ high-availability.type: NONE
 high-availability.storageDir: %s/ha
 high-availability.zookeeper.quorum: zk:2181
 """
-# How docs/ci.md records the choice of an owner who keeps these options.
+# The comment with which an owner who keeps these options tells `lint` so.
 PREFERS_FAILURES = '# recoup: allow NO-HA until 2099-01-01, a failure alerts us\n'
 STORAGES = {'hdfs': 'hdfs://', 'nfs': 'file:///mnt', 's3': 's3://bucket'}
 
@@ -133,8 +135,7 @@ def simulate(program: Program, text: str, has_faults: bool) -> Figures:
 def least_wrong_output(answers: list[Any]) -> float:
     """Of the choices that pass the first step, as a mean over the tables of these answers."""
     return statistics.fmean(
-        min(row['wrong_output_ppm'] for row in answer['choices']
-            if row['verdict'] not in ('wrong-output', 'slows-job', 'harmful-tuning', 'not-compared'))
+        min(row['wrong_output_ppm'] for row in answer['choices'] if row['verdict'] not in LEFT_OUT)
         for answer in answers) / 1e6
 
 
@@ -251,13 +252,19 @@ def main() -> int:
     parser.add_argument('previous')
     parser.add_argument('jobs', type=int)
     parser.add_argument('first_seed', type=int)
+    parser.add_argument('-j', type=int, default=1, help='jobs to compare at a time')
     arguments = parser.parse_args()
-    results = {}
-    for seed in range(arguments.first_seed, arguments.first_seed + arguments.jobs):
+
+    def compare_one(seed: int) -> Result:
         with tempfile.TemporaryDirectory() as name:
-            results[seed] = compare(seed, Program(arguments.program, pathlib.Path(name)),
-                                    Program(arguments.previous, pathlib.Path(name)))
-        print(seed, json.dumps(results[seed]), file=sys.stderr, flush=True)
+            result = compare(seed, Program(arguments.program, pathlib.Path(name)),
+                             Program(arguments.previous, pathlib.Path(name)))
+        print(f'{seed} {json.dumps(result)}', file=sys.stderr, flush=True)
+        return result
+
+    seeds = range(arguments.first_seed, arguments.first_seed + arguments.jobs)
+    with ThreadPoolExecutor(arguments.j) as pool:
+        results = dict(zip(seeds, pool.map(compare_one, seeds), strict=True))
     print('As written / previous / new:')
     print_means(list(results.values()))
     print(f'Largest excess over a limit: {max(each.excess for each in results.values()):.1%}')

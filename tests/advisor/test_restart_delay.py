@@ -49,7 +49,7 @@ class RestartDelay(unittest.TestCase):
         rows = self.user.sql('job.db', 'SELECT restart_delay_s, is_current, is_recommended,'
                              " delay_min FROM v_setting WHERE failure = 'taskmanager-loss'"
                              ' AND restart_delay_s ORDER BY 1')
-        self.assertEqual([row[:3] for row in rows], [(1, 1, 1), (20, 0, 0)])
+        self.assertEqual([row[:3] for row in rows], [(1, 1, 0), (20, 0, 1)])
         delays = [row[3] for row in rows]
         self.assertEqual(min(delays), delays[1])
 

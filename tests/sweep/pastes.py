@@ -7,12 +7,14 @@
 A third of the jobs each have a committer, a sink without transactions, and neither. A quarter have
 faults of their own. Two properties are checked:
 
-- No paste exceeds a limit of the decision's first step by more than the sampling error.
+- No paste exceeds a limit of the decision's first two steps, against the job as written, by more
+  than the sampling error.
 - The routes agree on every option that they do not tune.
 """
 import argparse
 import collections
 import json
+import statistics
 import sys
 import tempfile
 
@@ -22,7 +24,7 @@ from small_jobs import User, pasted, without_tuning
 TYPES = ('crash', 'shutdown', 'node-loss', 'drain', 'taskmanager-loss', 'pause',
          'taskmanager-node-loss')
 RUNS = 500
-SAMPLING_ERROR = 0.02
+SAMPLING_ERROR = 0.01
 UNSEEN_SEED = 55_001
 SWEEP = '''version: 1
 name: file
@@ -33,7 +35,7 @@ axes:
   - {path: min-pause, values: [%s]}
 '''
 
-Shares = collections.namedtuple('Shares', 'failed wrong bad')
+Shares = collections.namedtuple('Shares', 'wrong silent')
 
 
 def ask_all_routes(user, job):
@@ -52,10 +54,12 @@ def simulate(user, options, failure):
                     '--format=json', codes=(0, 1, 4)).stdout
     # Parsing the single runs would take longer than making them.
     summary, _ = json.JSONDecoder().raw_decode(text, text.index('{"runs":'))
-    outcomes = summary['outcomes']
-    failed = outcomes['failed'] + outcomes['hung']
-    return Shares(failed / RUNS, summary['wrong_output'] / RUNS,
-                  (failed + outcomes['wrong-output']) / RUNS)
+    return Shares(summary['wrong_output'] / RUNS, summary['outcomes']['wrong-output'] / RUNS)
+
+
+def mean_shares(user, job, options):
+    cells = [simulate(user, options, each) for each in TYPES + ('scenario',) * job.has_faults]
+    return Shares(*map(statistics.fmean, zip(*cells)))
 
 
 def find_problems(user, job):
@@ -65,13 +69,12 @@ def find_problems(user, job):
         changed = without_tuning(options).items() ^ without_tuning(answers['advise']).items()
         if changed:
             yield f'{route} and advise differ in {sorted(changed)}'
-    for failure in TYPES + ('scenario',) * job.has_faults:
-        old = simulate(user, (), failure)
-        for options in {tuple(sorted(each.items())) for each in answers.values()}:
-            new = simulate(user, options, failure)
-            allowed = 0.01 + max(0, old.failed - new.failed) / 50
-            if max(new.wrong - old.wrong - allowed, new.bad - old.bad - 0.03) > SAMPLING_ERROR:
-                yield f'{failure}: {old} becomes {new} with {options}'
+    old = mean_shares(user, job, ())
+    for options in {tuple(sorted(each.items())) for each in answers.values()}:
+        new = mean_shares(user, job, options)
+        added_silent = new.silent if old.silent == 0 else 0
+        if max(new.wrong - 1.25 * old.wrong, added_silent) > 0.01 + SAMPLING_ERROR:
+            yield f'{old} becomes {new} with {options}'
 
 
 def main():

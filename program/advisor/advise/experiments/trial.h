@@ -57,8 +57,8 @@ struct results_comparison advise_compare(struct advise_job *job,
                                          const struct advise_trial *baseline,
                                          const struct advise_trial *candidate);
 
-// Returns the first failure type under which the candidate clearly adds delay or lost work, or
-// SCENARIO_FAILURE_COUNT.
+// Returns the first failure type under which the candidate clearly adds delay or lost work without
+// being clearly safer, or SCENARIO_FAILURE_COUNT.
 enum scenario_failure_type advise_find_harm(struct advise_job *job,
                                             const struct advise_trials *baseline,
                                             const struct advise_trials *candidate);

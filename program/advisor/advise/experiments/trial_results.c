@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "advisor/advise/experiments/trial.h"
+#include "results/recommend/choice/prefer.h"
 #include "util/allocate.h"
 
 // Comparisons take integers, so a weighted share of outcomes is passed in millionths.
@@ -185,11 +186,13 @@ struct results_comparison advise_compare(struct advise_job *job,
     return comparison;
 }
 
+// A run that fails early seems cheap, so a change that prevents failures may cost more.
 static bool clearly_rises(const struct results_comparison *change, enum results_cost cost)
 {
     return change->costs[cost].clear &&
            change->costs[cost].mean >
-               results_negligible_ns(change->costs[RESULTS_COST_FAULTLESS].baseline_mean);
+               results_negligible_ns(change->costs[RESULTS_COST_FAULTLESS].baseline_mean) &&
+           results_prefer(change, cost) == RESULTS_CLEARLY_WORSE;
 }
 
 enum scenario_failure_type advise_find_harm(struct advise_job *job,
