@@ -15,6 +15,7 @@ WRITE = f'{{name: write, parallelism: 6, duration: {DURATION}, inputs: [read]'
 SINKS = {
     None: WRITE + '}',
     'kafka': WRITE + ', sink: kafka}',
+    'without its committer': WRITE + ', sink: filesystem}',
     'filesystem': WRITE + '''}
     - {name: commit, parallelism: 6, duration: 2 s, sink: filesystem,
        inputs: [{from: write, exchange: pointwise}]}'''}
@@ -46,8 +47,7 @@ job:
         screen = self.user.run(*arguments).stdout
         if '--verbose' not in arguments:
             self.assertLessEqual(len(screen.splitlines()), 50, screen)
-            for line in screen.splitlines():
-                self.assertTrue(len(line) <= 80 or line.startswith('  recoup '), line)
+            self.assertLessEqual(max(map(len, screen.splitlines())), 80, screen)
         return screen
 
     def append(self, name, text):
@@ -55,7 +55,8 @@ job:
 
     def command(self, screen, phrase):
         """The arguments of the printed command that has the phrase."""
-        found, = (each for each in re.findall(r'(?m)^  recoup (.*)', screen) if phrase in each)
+        commands = re.findall(r'(?m)^  recoup (.*)', screen.replace('\\\n', ''))
+        found, = (each for each in commands if phrase in each)
         return shlex.split(found)
 
     def cells(self, screen, label):
@@ -147,7 +148,7 @@ class Failures(Case):
         self.assertIn('--accept', self.command(screen, 'SINK-TWICE'))
 
     def test_a_sink_that_is_not_simulated_is_unknown(self):
-        self.start(None, SAFE, extra='  overwrite: true\n  publish: 30 s\n')
+        self.start('without its committer', SAFE)
         self.assertIsNotNone(self.user.json(*ADVISE)['unsimulated_damage'])
         screen = self.screen(*ADVISE, '--verbose')
         self.assertEqual(self.cells(screen, 'JobManager crash')[2], 'unknown')

@@ -143,10 +143,12 @@ static void describe_remaining_failures(const struct advice *advice, struct resu
         results_text_add(text, has_failed ? " With these options, no run fails." : "");
         return;
     }
-    results_text_format(
-        text, " %s%s of the runs %sfail ", (types & (types - 1)) != 0 ? "Up to " : "",
-        advice_percent(advice_share(advice, advice->chosen, worst, ADVICE_FAILED)).text,
-        advice->plan.n_findings > 0 ? "still " : "");
+    const double share = advice_share(advice, advice->chosen, worst, ADVICE_FAILED);
+    const bool varies =
+        advice_find_types(advice, advice->chosen, ADVICE_FAILED, 0.99 * share) != types;
+
+    results_text_format(text, " %s%s of the runs %sfail ", varies ? "Up to " : "",
+                        advice_percent(share).text, advice->plan.n_findings > 0 ? "still " : "");
     advice_describe_types(advice, types, text);
     describe_cause(&advice->effects[worst].recommended.outcomes, false, text);
     results_text_char(text, '.');

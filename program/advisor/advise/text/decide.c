@@ -11,14 +11,15 @@
 #include "util/shell.h"
 #include "util/shown.h"
 
+#define COMMAND_COLUMNS 78u // after its indentation
 #define KEPT_FAILURES_REASON "a failure is better than duplicates"
 
-void advice_describe_command(const struct advice *advice, enum advice_row_id id,
-                             struct results_text *text)
+// Appends the options that lead to a row, each behind a space.
+static void describe_arguments(const struct advice *advice, enum advice_row_id id,
+                               struct results_text *text)
 {
     struct hazard_overrides sets = {0};
 
-    results_shown(text, advice->job.input.command);
     if (id == ADVICE_COMPACTED) {
         advise_add_compaction(&advice->job.scenario.config, &sets);
     } else if (id != ADVICE_HELD_BACK) {
@@ -31,13 +32,27 @@ void advice_describe_command(const struct advice *advice, enum advice_row_id id,
     hazard_overrides_release(&sets);
 }
 
+void advice_describe_command(const struct advice *advice, enum advice_row_id id,
+                             struct results_text *text)
+{
+    results_shown(text, advice->job.input.command);
+    describe_arguments(advice, id, text);
+}
+
 // Releases `lead`. `label` may be NULL.
 static void add_offer(const struct advice *advice, enum advice_row_id id, const char *label,
                       struct results_text *lead, struct document *document)
 {
     struct results_text command = {0};
+    struct results_text arguments = {0};
 
-    advice_describe_command(advice, id, &command);
+    results_shown(&command, advice->job.input.command);
+    describe_arguments(advice, id, &arguments);
+    if (arguments.size > 0 && command.size + arguments.size > COMMAND_COLUMNS) {
+        results_text_add(&command, " \\\n   ");
+    }
+    results_text_add(&command, results_text_string(&arguments));
+    results_text_release(&arguments);
     document_add(document, label != NULL ? DOCUMENT_NOTE : DOCUMENT_LEAD, DOCUMENT_SHORTEST, label,
                  lead);
     document_add(document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, NULL, &command);
@@ -228,7 +243,8 @@ void advice_add_offers(const struct advice *advice, struct document *document)
         return;
     }
     if (advice_offers_duplicates(advice)) {
-        results_text_add(&lead, "If duplicate rows do no harm, other options are better.");
+        results_text_add(&lead,
+                         "Duplicate rows fail CI. If they do no harm, other options are better.");
         describe_offer(advice, advice->with_duplicates, &lead);
         results_text_add(&lead, " For those options, run:");
     } else {

@@ -239,7 +239,7 @@ static void add_damage(const struct advice *advice, enum document_length from,
     results_text_add(&text, text.size > 0 ? "." : "");
     if (unsimulated != NULL) {
         advice_begin_sentence(&text);
-        results_text_add(&text, "The runs may not show wrong output: ");
+        results_text_add(&text, "The figures may be too low: ");
         results_shown(&text, unsimulated);
         results_text_char(&text, '.');
     } else if (text.size == 0 && hazard_can_duplicate(&advice->job.context.job)) {

@@ -27,6 +27,7 @@ struct table {
     const struct survey *survey; // of the rows
     struct util_unit work, delay;
     bool has_wrong, has_change, is_verbose;
+    bool lacks_reasons; // of the rows that are ruled out
     uint32_t section; // the only axis that the present rows show; or SURVEY_NONE
     struct results_text text;
 };
@@ -121,7 +122,8 @@ static const char *find_mark(const struct table *table, uint32_t index)
     if (label != NULL || index == survey->current) {
         return label != NULL ? label : "current";
     }
-    if (table->t != NULL && choice_rules_out(table->t->rows[index].step)) {
+    if (table->t != NULL && choice_rules_out(table->t->rows[index].step) &&
+        !(table->lacks_reasons && index == survey->fixed)) {
         return "avoid";
     }
     if (index == survey->fixed) {
@@ -371,6 +373,7 @@ static void add_table(struct table *table, enum document_length from, enum docum
     char alignment[16] = "l";
 
     table->is_verbose = from == DOCUMENT_VERBOSE;
+    table->lacks_reasons = to < DOCUMENT_MEDIUM;
     // A screen has room for the change unless it has the wrong output, or many values in a row.
     const bool is_wide = table->has_wrong || (!has_sections && count_columns(table) > 2);
 
