@@ -15,7 +15,6 @@ WRITE = f'{{name: write, parallelism: 6, duration: {DURATION}, inputs: [read]'
 SINKS = {
     None: WRITE + '}',
     'kafka': WRITE + ', sink: kafka}',
-    'without its committer': WRITE + ', sink: filesystem}',
     'filesystem': WRITE + '''}
     - {name: commit, parallelism: 6, duration: 2 s, sink: filesystem,
        inputs: [{from: write, exchange: pointwise}]}'''}
@@ -148,7 +147,11 @@ class Failures(Case):
         self.assertIn('--accept', self.command(screen, 'SINK-TWICE'))
 
     def test_a_sink_that_is_not_simulated_is_unknown(self):
-        self.start('without its committer', SAFE)
+        self.start(None, SAFE)
+        self.user.write('job.sql', "CREATE TABLE t (a INT) WITH ('connector' = 'ours');\n"
+                                   'INSERT INTO t SELECT 1;\n')
+        self.user.write('job.yaml', self.user.read('job.yaml').replace(
+            'config.yaml', '[config.yaml, job.sql]'))
         self.assertIsNotNone(self.user.json(*ADVISE)['unsimulated_damage'])
         screen = self.screen(*ADVISE, '--verbose')
         self.assertEqual(self.cells(screen, 'JobManager crash')[2], 'unknown')

@@ -431,7 +431,7 @@ class Report(unittest.TestCase):
         connection.commit()
         connection.close()
         self.assertEqual([row[:2] for row in rows_of(self.page(path)[1])],
-                         [['0 s', '12/12'], ['30 s best', '0/12']])
+                         [['0 s avoid', '12/12'], ['30 s best', '0/12']])
         points = json.loads(self.call('report', path, '--format', 'json').stdout)['points']
         self.assertEqual([point['front'] for point in points], [False, True])
 

@@ -168,13 +168,14 @@ class Settings(unittest.TestCase):
 
     def test_points_with_fixes_that_the_advice_omits_do_not_stand_for_it(self):
         shutil.copy(self.source / 'tests/sweep/jobs/clicks.yaml', self.folder)
-        screen = self.call('sweep', 'clicks.yaml', '--vary=min-pause=1min', '--exit-zero')
+        screen = self.call('sweep', 'clicks.yaml', '--vary=min-pause=1min', '--exit-zero',
+                           '--set=profile=flink-2.3')
         screen = ' '.join(screen.split())
         self.assertIn('all fixes (not the advised options)', screen)
         svg = self.chart('clicks.db')
         self.assertEqual(elements(svg, 'bar'), [])
         subtitle = ' '.join(words(svg, 'subtitle'))
-        self.assertIn(re.search(r'crash loses \S+ slot-h', screen)[0], subtitle)
+        self.assertIn(re.search(r'Today, \S+ \w+ \w+', screen)[0], subtitle)
         self.assertIn('No point below has the advised options.', subtitle)
 
     def test_a_tooltip_also_names_the_points_that_its_marker_covers(self):

@@ -188,7 +188,7 @@ class Conditions(small_jobs.Case):
                     shown += chunk
         os.close(terminal)
         steps = dict(re.findall(r'(\d) of 7: ([a-z ]+[a-z])[, ]', shown.decode()))
-        self.assertEqual(list(steps.values()), ['buffer size', 'flush interval', 'min pause',
+        self.assertEqual(list(steps.values()), ['buffer size', 'min pause', 'flush interval',
                                                 'heartbeat timeout', 'lease duration',
                                                 'recovery timeout', 'restart delay'])
 
