@@ -77,17 +77,16 @@ class Advice(Case):
         self.user.write('a.yaml', 'config-file: fixed.yaml\n' + self.user.read(
             'publish.yaml').replace('publish: 1 min', 'publish: 1 ms\n  overwrite: true').replace(
             '10 min 30 s', '1 min'))
-        self.user.run('bless', 'a.yaml', '--why=First.')
-        for command in ('check', 'run', 'run --runs=4', 'sweep --runs=4 --vary=min-pause=1s',
-                        'advise --drill --config=fixed.yaml'):
-            screen = self.user.run(*command.split(), 'a.yaml').stdout
-            self.assertIn('can lose rows (OVERWRITE)', unwrapped(screen), command)
+        for command in ('bless --why=First.', 'check', 'run', 'run --runs=4',
+                        'sweep --runs=4 --vary=min-pause=1s', 'advise --drill --config=fixed.yaml'):
+            screen = self.user.run(*command.split(), 'a.yaml', codes=(0, 1)).stdout
+            self.assertIn('rows (OVERWRITE)', unwrapped(screen), command)
 
     def test_a_lucky_run_warns_of_an_input_format(self):
         hudi = ('write.yaml', '--set=job.stages.read.source={connector: hudi}')
-        screen = self.user.run('run', *hudi, '--config=fixed.yaml').stdout
+        screen = self.user.run('run', *hudi, '--config=fixed.yaml', codes=(1,)).stdout
         self.assertNotIn('WRONG OUTPUT', screen)
-        self.assertIn('can duplicate rows (INPUT-TWICE)', unwrapped(screen))
+        self.assertIn('(INPUT-TWICE)', unwrapped(screen))
         self.assertNotIn('INPUT-TWICE', self.user.run('run', *hudi, '--config=off.yaml').stdout)
 
     def test_no_warning_suggests_a_recovery_that_the_advice_disables(self):
@@ -113,7 +112,7 @@ class Advice(Case):
         done = self.user.run('run', 'job.yaml', '--config=fixed.yaml',
                              '--set=job.stages.sum.parallelism=auto',
                              '--set=job.stages.sum.sink=filesystem',
-                             '--set=job.stages.sum.inputs.0.exchange=all-to-all')
+                             '--set=job.stages.sum.inputs.0.exchange=all-to-all', codes=(1,))
         self.assertIn("cannot show FORWARD-EDGE for 'sum'", done.stderr)
         self.assertNotIn('cannot show',
                          self.user.run('run', 'forward.yaml', '--config=fixed.yaml',

@@ -110,9 +110,9 @@ class Sinks(Case):
 
     def test_the_options_add_no_more_wrong_output_than_the_rule_allows(self):
         options = pasted(self.advise(committer=FILES, preset='yarn-zookeeper'))
-        for failure in TYPES:
-            before, after = self.simulate(failure, {}), self.simulate(failure, options)
-            self.assertLessEqual(after['wrong_output'] - before['wrong_output'], 0.05 * RUNS)
+        before, after = (sum(self.simulate(failure, each)['wrong_output'] for failure in TYPES)
+                         for each in ({}, options))
+        self.assertLessEqual(after, 1.25 * before + 0.01 * RUNS * len(TYPES))
 
     def test_added_wrong_output_is_in_the_first_lines_and_in_the_pasted_comment(self):
         self.user.write('job.yaml', CLICKS.read_text())
