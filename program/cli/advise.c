@@ -43,7 +43,7 @@ static const struct cli_option advise_options[] = {
     {"show", "TOPIC", CLI_CHOICE("drain"), false,
      "drain: show how to protect a job from node "
      "drains"},
-    {"verbose", NULL, CLI_FLAG, false, "also show reasons, alternatives, all risks and the method"},
+    {"verbose", NULL, CLI_FLAG, false, "also show each fix's gain, all risks and the method"},
     {"format", "text|json", CLI_CHOICE("text|json"), false, "output format (text)"},
     {"color", "auto|never|always", CLI_CHOICE("auto|never|always"), false,
      "use colours (auto, which respects NO_COLOR)"},

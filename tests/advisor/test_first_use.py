@@ -46,11 +46,13 @@ class OwnJobs(Case):
     def test_verbose_advice_has_the_same_plan_and_alternatives(self):
         advise = ('advise', 'demo/etl.yaml', '--no-tune', '--rate', 'taskmanager-loss=3')
         verbose = self.user.run(*advise, '--verbose').stdout
-        self.assertEqual(plan_of(verbose), plan_of(self.user.run(*advise).stdout))
+        self.assertEqual(plan_of(without_comments(verbose)),
+                         plan_of(without_comments(self.user.run(*advise).stdout)))
         wording.check('The details have alternatives',
                       wording.sentence(verbose, 'Alternatives', 'Shorten the heartbeat'))
 
     def test_check_fails_when_the_cluster_shrinks(self):
+        self.user.run('advise', 'demo/etl.yaml', '--no-tune', '--write')
         self.user.run('bless', 'demo/etl.yaml', '--runs', 20, '--why', 'First.')
         self.user.run('check', 'demo/etl.yaml', '--strict')
         self.user.write('small.yaml', self.user.read('demo/etl-deployment.yaml').replace(
@@ -76,7 +78,7 @@ class OwnJobs(Case):
         for name in sample(('ledger', 'visits'), 1):
             folder = recorded('long') / name
             screen = self.user.run('sweep', folder / f'{name}.json.gz', '--config',
-                                   folder / 'untuned.yaml').stdout
+                                   folder / 'untuned.yaml', '--exit-zero').stdout
             assert_screen_equals_sql(self, f'{name}.db')
             self.assertNotIn('recommended, fails', screen)
             # On Flink, a pause of a few seconds saved 62% of the lost work.

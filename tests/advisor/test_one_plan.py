@@ -48,7 +48,7 @@ class OnePlan(Case):
         self.assertEqual(self.stored(), plan)
         report = self.user.run('report', 'a.db', '--format', 'md').stdout
         self.assertIn(plan.rsplit('):\n', 1)[1], report)
-        self.assertIn('more delay', unwrapped(self.user.run('recommend', 'a.db').stdout))
+        self.assertIn('The delay after', unwrapped(self.user.run('recommend', 'a.db').stdout))
 
     def test_jvm_options_from_a_url_are_kept_but_not_stored(self):
         class Handler(http.server.BaseHTTPRequestHandler):

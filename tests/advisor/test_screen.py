@@ -136,7 +136,7 @@ class Failures(Case):
         damage = written['damage']
         self.assertEqual(damage['writers'], 6)
         for kind in 'repeated', 'left':
-            self.assertTrue(1000 <= damage[kind]['mean_milli'] <= 1000 * damage[kind]['max'] <= 6000)
+            self.assertTrue(1 <= damage[kind]['mean_milli'] / 1000 <= damage[kind]['max'] <= 6)
         self.assertEqual(damage['repeated']['runs'] + damage['left']['runs'],
                          sum(each['wrong_output'] for each in written['failures'].values()))
 

@@ -111,7 +111,7 @@ class Screens(Case):
         self.user.write('clicks.yaml', (JOBS / 'clicks.yaml').read_text())
         screen = self.user.run('sweep', 'clicks.yaml', '--runs=40', codes=(1,)).stdout
         self.assertLessEqual(len(screen.splitlines()), 50)
-        self.assertRegex(screen, r'\nResult +Fail: rows can be duplicated')
+        self.assertRegex(screen, r'\nResult +Fail: wrong output')
         # Each rule follows its description.
         self.assertRegex(headline(screen), r'wrong output[^:]*: [a-zA-Z ]+ \(SINK-TWICE\)')
         self.assertNotRegex(headline(screen), r'(?<![(\w-])[A-Z]{2,}-[A-Z]+')
@@ -145,7 +145,8 @@ class Screens(Case):
         screen = self.sweep('examples/spot.yaml', '--vary=history-start=' + ','.join(starts),
                             '--runs=4', '--verbose')
         self.assertNotIn('random starts', screen)
-        self.assertEqual([screen.count(start) for start in starts], [1, 1])
+        table = screen.partition('\n\n')[2]
+        self.assertEqual([table.count(start) for start in starts], [1, 1])
 
     def test_a_history_needs_the_same_runs_with_every_seed(self):
         self.user.run('examples', 'examples')

@@ -8,18 +8,19 @@
 #include "advisor/advise/text/words.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/print.h"
+#include "util/names.h"
 #include "util/shell.h"
 #include "util/shown.h"
 
-#define COMMAND_COLUMNS 78u // after its indentation
+#define COMMAND_COLUMNS 76u // between its indentation and a backslash
 #define KEPT_FAILURES_REASON "a failure is better than duplicates"
 
-// Appends the options that lead to a row, each behind a space.
-static void describe_arguments(const struct advice *advice, enum advice_row_id id,
-                               struct results_text *text)
+void advice_describe_command(const struct advice *advice, enum advice_row_id id,
+                             struct results_text *text)
 {
     struct hazard_overrides sets = {0};
 
+    results_shown(text, advice->job.input.command);
     if (id == ADVICE_COMPACTED) {
         advise_add_compaction(&advice->job.scenario.config, &sets);
     } else if (id != ADVICE_HELD_BACK) {
@@ -32,11 +33,39 @@ static void describe_arguments(const struct advice *advice, enum advice_row_id i
     hazard_overrides_release(&sets);
 }
 
-void advice_describe_command(const struct advice *advice, enum advice_row_id id,
-                             struct results_text *text)
+// The size of a command's first words, up to its next option outside quotes.
+static size_t measure_option(const char *command)
 {
-    results_shown(text, advice->job.input.command);
-    describe_arguments(advice, id, text);
+    bool is_quoted = false;
+    size_t size = 0;
+
+    for (; command[size] != '\0'; size++) {
+        if (size > 0 && !is_quoted && util_starts_with(command + size, " --")) {
+            break;
+        }
+        if (!is_quoted && command[size] == '\\' && command[size + 1] != '\0') {
+            size++;
+        } else if (command[size] == '\'') {
+            is_quoted = !is_quoted;
+        }
+    }
+    return size;
+}
+
+// Continues a long command on further lines, as a shell allows.
+static void wrap_command(const char *command, struct results_text *text)
+{
+    for (size_t column = 0; *command != '\0';) {
+        const size_t size = measure_option(command);
+
+        if (column > 0 && column + size > COMMAND_COLUMNS) {
+            results_text_add(text, " \\\n   ");
+            column = 1;
+        }
+        results_text_bytes(text, command, size);
+        column += size;
+        command += size;
+    }
 }
 
 // Releases `lead`. `label` may be NULL.
@@ -44,18 +73,14 @@ static void add_offer(const struct advice *advice, enum advice_row_id id, const 
                       struct results_text *lead, struct document *document)
 {
     struct results_text command = {0};
-    struct results_text arguments = {0};
+    struct results_text lines = {0};
 
-    results_shown(&command, advice->job.input.command);
-    describe_arguments(advice, id, &arguments);
-    if (arguments.size > 0 && command.size + arguments.size > COMMAND_COLUMNS) {
-        results_text_add(&command, " \\\n   ");
-    }
-    results_text_add(&command, results_text_string(&arguments));
-    results_text_release(&arguments);
+    advice_describe_command(advice, id, &command);
+    wrap_command(results_text_string(&command), &lines);
     document_add(document, label != NULL ? DOCUMENT_NOTE : DOCUMENT_LEAD, DOCUMENT_SHORTEST, label,
                  lead);
-    document_add(document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, NULL, &command);
+    document_add(document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, NULL, &lines);
+    results_text_release(&command);
 }
 
 // --- "Decide" ------------------------------------------------------------------------------------
@@ -140,8 +165,8 @@ static void add_kept_failures(const struct advice *advice, struct document *docu
                  &lead);
     document_add(document, DOCUMENT_CODE, DOCUMENT_SHORTEST, NULL, &code);
     if (needs_expectation(advice)) {
-        results_text_add(&lead, scenario->expects ? "For `check` and `sweep`, extend `expect` in "
-                                                  : "For `check` and `sweep`, add to ");
+        results_text_add(&lead, scenario->expects ? "For check and sweep to pass, extend expect in "
+                                                  : "For check and sweep to pass, add to ");
         results_shown(&lead, scenario->path);
         results_text_add(&lead, scenario->expects ? " by:" : ":");
         document_add(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, NULL, &lead);

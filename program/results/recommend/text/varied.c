@@ -189,8 +189,8 @@ void study_describe_object_store(const struct study *study, struct results_text 
     if (review.restored && review.scenario.config.storage.durable_at == RECOUP_DURABLE_AT_CLOSE) {
         results_text_format(text,
                             "An object store such as S3 keeps events only once their stage ends, "
-                            "so no pause or flush interval saves this %.0f%% of the lost work. To "
-                            "save it, move high-availability.storageDir to HDFS.",
+                            "which no pause or flush interval changes. To lose up to %.0f%% less "
+                            "work, move high-availability.storageDir to HDFS.",
                             100 * share);
     }
     survey_review_release(&review);
