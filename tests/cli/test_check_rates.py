@@ -18,7 +18,7 @@ from workspace import ADVISED, DUPLICATES, FULL, Workspace, main
 
 JOBS, HARMLESS_CHANGES = (28, 8) if FULL else (2, 4)
 HARMLESS_FACTORS = (0.97, 1.03), (0.5, 0.9), (1.02, 1.04), (0.5, 0.9)
-FIRST_SEED = 9600  # the jobs below it were used to find faults in `check`
+FIRST_SEED = 9700  # the jobs below it were used to find faults in `check`
 TRUTH_RUNS, TRUTH_SEED = 1000, 987
 PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
 FLUSH = 'job-event.store.write-buffer.flush-interval'

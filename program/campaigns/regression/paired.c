@@ -194,7 +194,7 @@ static double allowance(const struct campaign_paired *paired,
 }
 
 // A shorter job meets fewer failures. Returns the shift that is left if it escapes that share of
-// its bad runs.
+// its bad runs. Bad runs that would still double have another cause, and get no such benefit.
 static struct results_shift discount(const struct campaign_paired_type *type,
                                      const struct results_shift *shift)
 {
@@ -203,7 +203,7 @@ static struct results_shift discount(const struct campaign_paired_type *type,
     const uint32_t of_kept = (uint32_t)round(escaped * (shift->after - shift->added));
     struct results_shift rest = *shift;
 
-    if (of_added + of_kept > 0) {
+    if (of_added + of_kept > 0 && type->exposure * shift->after < 2.0 * shift->before) {
         rest.added -= of_added;
         rest.removed += of_kept;
         rest.share.mean -= (double)(of_added + of_kept) / shift->n_after;
