@@ -153,7 +153,7 @@ static void unmet_expectations_are_exit_code_1(void **state)
     support_program_call(
         &p, CALL("run", SHIPPED, "--runs", "3", "--set", "expect={makespan: {at-most: 1 s}}"));
     assert_code(&p, 1);
-    assert_has(p.out, "3 runs failed the scenario's checks (first: seed 1)");
+    assert_has(p.out, "3 of 3 runs miss `expect`");
     support_program_release(&p);
     support_program_call(&p, CALL("run", SHIPPED, "--runs", "3", "--set", "events-max=100", "--set",
                                   "expect={state: TIMEOUT}"));

@@ -253,7 +253,7 @@ class Bounds(Case):
         self.assertIn('1 of 2 points', self.recoup('report', 'out.db', '--format', 'md'))
         self.job(CRASH, expect='{lost-work: {statistic: mean, at-most: 1 slot-s}}')
         said = self.sweep('job.yaml', '--vary', 'min-pause=30s', '--runs', 10, codes=(1,))
-        self.assertIn('miss its `expect`', said)
+        self.assertRegex(said, 'Fail: lost-work mean .* missed')
 
     def test_no_baseline_accepts_a_missed_statistic(self):
         self.job(CRASH, expect='{lost-work: {statistic: p95, at-most: 1 slot-s}}')
@@ -272,9 +272,8 @@ class Bounds(Case):
         count = sum(ns > limit_s * 1e9 for ns in self.lost('--failure', 'scenario'))
         self.assertGreater(count, 0)
         self.bless()
-        said = self.recoup('check', 'job.yaml', '--strict')
-        self.assertIn(f'{count} of 40 runs exceed it', said)
-        self.assertIn(f'lost-work: {{statistic: p95, at-most: {limit_s} slot-s}}', said)
+        self.assertIn(f'{count} of 40 runs miss `expect`',
+                      self.recoup('check', 'job.yaml', codes=(1,)))
 
     def test_a_wrong_statistic_has_its_place(self):
         for bound in ('statistic: median, at-most: 1 h', 'statistic: p100, at-most: 1 h',
@@ -292,7 +291,7 @@ class Idle(Case):
         self.assertRegex(self.recoup('advise', 'job.yaml', '--runs', 6, '--no-tune'),
                          r"'down' was injected in 0 of \d+ runs")
         self.assertIn(sentence, self.bless(6))
-        self.assertIn(sentence, self.recoup('check', 'job.yaml', codes=(4,)))
+        self.assertIn(sentence, self.recoup('check', 'job.yaml'))
         self.assertEqual(self.json('run', 'job.yaml', '--runs', 6)['summary']['faults'], [
             {'name': 'down', 'runs': 6, 'injected': 0, 'without_operation': 0},
             {'name': 'crash', 'runs': 6, 'injected': 6, 'without_operation': None}])

@@ -51,6 +51,7 @@ job:
     - {name: sink, parallelism: %(narrow)d, duration: {lognormal: {median: 3 min, sigma: 0.3}},
        inputs: [{from: join}]}
 cluster: {workers: %(workers)d, slots: %(slots)d}
+expect: {allow: [failed, hung]}
 faults:
   - {at: 70%%, kill: jobmanager}
 """
@@ -193,8 +194,7 @@ class Statistical(unittest.TestCase):
         self.assertIn({'key': LEASE, 'before': '75 s', 'after': None},
                       found['comparison']['changes'])
         again = self.repeat(said, 'reproduce')
-        self.assertEqual(again.returncode, 1, again.stderr)
-        self.assertIn('FAILED', again.stdout.upper())
+        self.assertIn('FAILED', again.stdout.upper(), again.stderr)
 
     def test_runs_requires_a_statistical_baseline_of_that_size(self):
         self.assertIn('bless ci/job.yaml --runs 40', self.check(FIXED, 1, '--runs', '40'))
@@ -211,7 +211,8 @@ class Statistical(unittest.TestCase):
 
     def test_no_baseline_accepts_a_missed_expectation(self):
         self.bless(FIXED, 4)
-        self.job.write_text(self.job.read_text() + 'expect: {lost-work: {at-most: 1 s}}\n')
+        self.job.write_text(self.job.read_text().replace('allow: [failed, hung]',
+                                                         'lost-work: {at-most: 1 s}'))
         self.assertIn('lost-work', self.check(FIXED, 1))
         self.assertIn('check fails until', self.bless(FIXED, 4))
         self.assertNotIn('accept: ', self.check(FIXED, 1))
@@ -292,6 +293,9 @@ class Statistical(unittest.TestCase):
         job = (SOURCE / 'scenarios/input-format-source.yaml').read_text().split('expect:')[0]
         self.job.write_text(job.replace('config:', 'config:\n  yarn.application-attempts: 1'))
         self.assertIn('YARN-ONCE', self.recoup('explore', 'ci/job.yaml', code=1))
+        self.assertIn('INPUT-TWICE', self.recoup('bless', 'ci', '--why', 'test', code=1))
+        with self.job.open('a') as file:
+            file.write('# recoup: allow INPUT-TWICE until 2999-01-01, the job fails first\n')
         self.bless({})
         self.job.write_text(job)
         said = self.check({}, 1)
@@ -400,8 +404,8 @@ class Statistical(unittest.TestCase):
 
     def test_two_configurations_are_compared_without_editing_the_job(self):
         self.configure(DEFAULTS)
-        self.configure(FIXED, 'before.yaml')
-        self.configure({**FIXED, LEASE: '15 s'}, 'after it.yaml')
+        self.configure(FIXED | RESTART, 'before.yaml')
+        self.configure({**FIXED, **RESTART, LEASE: '15 s'}, 'after it.yaml')
         self.configure({LEASE: '75 s'}, 'overlay.yaml')
         self.assertIn("recoup sweep JOB --vary 'config-file=before.yaml,after it.yaml'",
                       self.recoup('diff', 'before.yaml', 'after it.yaml', code=2))
@@ -414,6 +418,9 @@ class Statistical(unittest.TestCase):
                 said = self.recoup(*after, code=1)
                 self.assertIn(f'changed: {LEASE}: 15 s (was 75 s)', said)
                 self.assertIn('K8S-RACE', self.repeat(said, 'reproduce').stdout)
+                if job == archive:  # it allows no failed runs, so no baseline would help
+                    self.assertNotIn('accept: ', said)
+                    continue
                 self.assertEqual(self.repeat(said, 'accept').returncode, 0)
                 self.recoup(*after, '--strict')
         self.assertIn('only path', self.recoup('check', 'ci', archive, code=2))

@@ -272,7 +272,7 @@ class Runs(SweepCase):
 
     def test_unmet_expectations_are_findings(self):
         self.write('tiny.yaml', SCENARIO + 'expect:\n  lost-work: {at-most: 0 s}\n')
-        self.sweep(code=1, words=["8 of 8 runs miss the scenario's `expect`"])
+        self.sweep(code=1, words=["8 of 8 runs miss `expect`"])
         self.assertEqual(self.states(), {'finding': 24})
         self.sweep(code=1)
 

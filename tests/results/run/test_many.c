@@ -35,6 +35,7 @@ static void prepare(struct fixture *f)
 {
     memset(f, 0, sizeof(*f));
     f->scenario.name = "made";
+    f->scenario.preset = "kubernetes";
     f->scenario.config.profile = RECOUP_PROFILE_FLINK_1_20;
     for (uint32_t k = 0; k < 2; k++) {
         for (uint32_t i = 0; i < RUNS; i++) {
