@@ -122,7 +122,8 @@ class Monthly(unittest.TestCase):
                       wording.sentence(verbose, 'of the time'))
         self.assertNotIn('resubmit', verbose)
         screen = self.user.run(*ADVISE, '--runs', 4, '--rate', 'crash=100 an hour').stdout
-        wording.check('Too many failures leave no monthly estimate', wording.opening(screen))
+        wording.check('Too many failures leave no monthly estimate',
+                      wording.sentence(screen, 'no monthly estimate'))
         for wrong in (('--slot-price', '1'), ('--period', '1 day'), ('--rate', '1'),
                       ('--rate', 'none=1'), ('--rate', 'killed=often'),
                       ('--rate', 'killed=1', '--rate', 'crash=2'),
