@@ -214,7 +214,7 @@ class Elsewhere(Case):
 
     def test_a_file_without_fixes(self):
         self.write({'study.yaml': PLAIN})
-        self.assertEqual(self.assert_same('study.yaml')['status'], 'keep')
+        self.assertEqual(self.assert_same('study.yaml')['status'], 'none')
 
     def test_a_file_without_the_current_value(self):
         self.write({'study.yaml': PLAIN.replace('3 min', '1 min'), 'flink.yaml': RECOVERY})
