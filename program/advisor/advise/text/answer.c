@@ -49,11 +49,15 @@ static void describe_today(const struct advice *advice, const char *subject,
     if (ever == 0) {
         return;
     }
-    results_text_add(text, " Today, ");
+    const bool is_fleet = advice->job.fleet.simulate != NULL;
+
+    results_text_add(text, is_fleet ? " Today, runs of " : " Today, ");
     results_shown(text, subject);
-    results_text_add(text, often == 0        ? " can fail "
-                           : often == always ? " fails "
-                                             : " mostly fails ");
+    results_text_format(text, "%s fail%s ",
+                        often == 0        ? " can"
+                        : often == always ? ""
+                                          : " mostly",
+                        often == 0 || is_fleet ? "" : "s");
     advice_describe_types(advice, often != 0 ? often : ever, text);
     results_text_add(text, often != 0 && often != notably ? ", and sometimes after others." : ".");
 }

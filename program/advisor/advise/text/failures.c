@@ -102,12 +102,16 @@ static struct advice_words word_wrong(const struct advice *advice, const struct 
     return words;
 }
 
+static bool has_wrong_runs(const struct advice *advice)
+{
+    return advice_find_types(advice, ADVICE_AS_WRITTEN, ADVICE_WRONG, 0) != 0 ||
+           advice_find_types(advice, advice_shown_row(advice), ADVICE_WRONG, 0) != 0;
+}
+
 static bool shows_wrong_output(const struct advice *advice)
 {
     return hazard_can_duplicate(&advice->job.context.job) ||
-           advice->job.scenario.unsimulated_damage != NULL ||
-           advice_find_types(advice, ADVICE_AS_WRITTEN, ADVICE_WRONG, 0) != 0 ||
-           advice_find_types(advice, advice_shown_row(advice), ADVICE_WRONG, 0) != 0;
+           advice->job.scenario.unsimulated_damage != NULL || has_wrong_runs(advice);
 }
 
 static void add_costs(const struct advice *advice, const double lost_ns[2],
@@ -242,7 +246,7 @@ static void add_damage(const struct advice *advice, enum document_length from,
         results_text_add(&text, "The figures may be too low: ");
         results_shown(&text, unsimulated);
         results_text_char(&text, '.');
-    } else if (text.size == 0 && hazard_can_duplicate(&advice->job.context.job)) {
+    } else if (!has_wrong_runs(advice) && hazard_can_duplicate(&advice->job.context.job)) {
         results_text_add(&text, "No run had wrong output, but a failure at the wrong moment can "
                                 "make this sink repeat rows (SINK-TWICE).");
     }
