@@ -138,7 +138,7 @@ class Restarts(Case):
         self.assertEqual(self.advice()['lines'], [])
         screen = self.screen()
         wording.check('Runs fail, although no option can be changed', wording.opening(screen))
-        self.configure(SAFE)
+        self.configure({**SAFE, 'restart-strategy.exponential-delay.initial-backoff': '20 s'})
         wording.check('A safe configuration needs no change', wording.opening(self.screen()))
 
 
