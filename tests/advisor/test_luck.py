@@ -47,13 +47,15 @@ class Generated(Case):
 
 
 class RareEvents(Case):
-    def test_no_seed_advises_a_fix_that_rarely_gives_wrong_output(self):
+    def test_no_seed_advises_a_fix_that_gave_wrong_output_twice(self):
         examples = ROOT / 'docs' / 'examples'
         for job in ([examples / 'orders.yaml'],
                     [examples / 'revenue.json.gz', '--config', examples / 'hdfs.yaml']):
             for seed in range(1, 4):
                 advice = self.user.json('advise', *job, '--no-tune', '--seed', seed)
-                self.assertNotIn('-Xrs', str(values(advice)), (job, seed))
+                chosen, = (row for row in advice['choices'] if row['verdict'] == 'recommended')
+                wrong = [cell['wrong_output'] for cell in chosen['failures'].values()]
+                self.assertLess(max(wrong), 2, (job, seed))
 
     def test_the_restart_limit_suits_the_rates(self):
         self.user.write('job.yaml', JOB)

@@ -28,13 +28,15 @@ ATTEMPTS = 'restart-strategy.exponential-delay.attempts-before-reset-backoff'
 JVM = 'env.java.opts.jobmanager'
 RESTART = {TYPE: 'exponential-delay', ATTEMPTS: '30'}
 # The advice for GOOD is empty. That for OLD has a change, a removal and an addition.
-REST = {**SAFE, JVM: '-Xrs', 'pekko.ask.timeout': '40s'}
+REST = {**SAFE, JVM: '-Xrs', 'pekko.ask.timeout': '40s',
+        'high-availability.zookeeper.client.tolerate-suspended-connections': 'true'}
 GOOD = {**REST, **RESTART}
 OLD = {**REST, TYPE: 'fixed-delay', 'restart-strategy.fixed-delay.attempts': '1'}
 HEAD = formats.flat(REST)
 ADDED = f'{ATTEMPTS}: 30\n'
 APPLICATION = '  job:\n    jarURI: local:///a.jar\n'
-WITH_JOB = ('job.yaml', '--no-tune', '--runs', 4, '-j', 1)
+# Subtasks that read their input at once gain nothing from a restart delay.
+WITH_JOB = ('job.yaml', '--no-tune', '--runs', 4, '-j', 1, '--set=job.stages.sum.reading=1%')
 
 
 def without(options, *keys):
@@ -352,7 +354,7 @@ class Refusals(WriteCase):
     def test_templates(self):
         self.refused('flink.yaml', manifest(OLD, '{{- if .Values.job }}\n{{- end }}\n'), 'template')
         self.refused('flink.yaml', manifest(OLD, '  image: "{{ .Values.image }}"\n'),
-                     'flink.yaml:19: not written: the file is a template')
+                     'flink.yaml:20: not written: the file is a template')
         self.refused('config.yaml', formats.flat({**OLD, 'rest.port': '${PORT}'}), 'template')
 
     def test_layouts_that_cannot_be_edited_safely(self):
@@ -513,10 +515,10 @@ class Diff(WriteCase):
         for job in (APPLICATION + '    parallelism: 1\n',
                     '  job: {jarURI: "local:///a.jar", parallelism: 1}\n'):
             self.put('flink.yaml', manifest(options, job))
-            screen = self.write('flink.yaml', *WITH_JOB).stdout
+            screen = self.write('flink.yaml', *WITH_JOB[:-1]).stdout
             self.assertIn('    job.parallelism: 4 (was 1)\n', screen)
             self.put('flink.yaml', manifest(options, job))
-            written = json.loads(self.write('flink.yaml', *WITH_JOB, '--format', 'json').stdout)
+            written = json.loads(self.write('flink.yaml', *WITH_JOB[:-1], '--format', 'json').stdout)
             self.assertEqual(written['written']['files'][0]['fields'],
                              [{'field': 'job.parallelism', 'before': '1', 'after': '4'}])
 
