@@ -194,7 +194,7 @@ class Agreement(unittest.TestCase):
         answer = self.json('recommend', 'sweep.db')
         self.assertNotIn('TUNING', [line['rule'] for line in answer['lines']])
         chosen = "SELECT storage, verdict FROM v_setting WHERE is_recommended OR verdict = 'best'"
-        self.assertEqual(self.sql('sweep.db', chosen), [('hdfs', 'recommended')])
+        self.assertEqual(self.sql('sweep.db', chosen), [('hdfs', 'best')])  # it fails the sweep
 
     def test_every_screen_names_the_same_rules_and_remedies(self):
         findings = self.many['summary']['findings']

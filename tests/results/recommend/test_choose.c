@@ -23,8 +23,11 @@ static struct choice_row *add(struct table *t, uint32_t failed, uint32_t silent,
     struct choice_cell *cells = t->cells[t->n_rows];
 
     for (uint32_t c = 0; c < CELLS; c++) {
-        cells[c] =
-            (struct choice_cell){.runs = RUNS, .failed = failed, .wrong = silent, .silent = silent};
+        cells[c] = (struct choice_cell){.runs = RUNS,
+                                        .failed = failed,
+                                        .wrong = silent,
+                                        .silent = silent,
+                                        .bad = failed + silent};
     }
     t->rows[t->n_rows] = (struct choice_row){.cells = cells, .cost = cost, .is_candidate = true};
     return &t->rows[t->n_rows++];
@@ -42,6 +45,19 @@ static void leave_rows(struct table *t, uint32_t runs)
 static uint32_t decide(struct table *t)
 {
     return choose(t->rows, t->n_rows, CELLS, t->n_rows - 1);
+}
+
+static void no_row_is_clearly_worse_than_a_rejected_current_one(void **state)
+{
+    (void)state;
+    for (uint32_t failed = 95; failed <= RUNS; failed += RUNS - 95) {
+        struct table t = {0};
+
+        add(&t, failed, 0, 1);
+        *add(&t, 90, 0, 1) = (struct choice_row){.cells = t.cells[1], .step = CHOICE_REJECTED};
+        assert_u64(decide(&t), failed == RUNS ? CHOICE_NONE : 0);
+        assert_int_equal(t.rows[0].step, failed == RUNS ? CHOICE_MORE_FAILURES : CHOICE_CHOSEN);
+    }
 }
 
 static void duplicates_of_a_sound_job_do_not_become_silent(void **state)
@@ -211,6 +227,7 @@ static void a_sound_job_always_gets_a_choice_within_the_limits(void **state)
 int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
+        cmocka_unit_test(no_row_is_clearly_worse_than_a_rejected_current_one),
         cmocka_unit_test(duplicates_of_a_sound_job_do_not_become_silent),
         cmocka_unit_test(one_failure_type_vetoes_nothing),
         cmocka_unit_test(a_slower_job_is_ruled_out),

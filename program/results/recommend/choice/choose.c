@@ -32,18 +32,48 @@ double choice_share(const struct choice_cell *cell, uint32_t count)
     return cell->runs > 0 ? (double)count / cell->runs : 0;
 }
 
-struct choice_shares choice_mean(const struct choice_cell *cells, uint32_t n_cells)
+enum measure { FAILED, WRONG, SILENT, BAD };
+
+static double share_of(const struct choice_cell *cell, enum measure measure)
 {
-    struct choice_shares sum = {0};
+    const uint32_t counts[] = {
+        [FAILED] = cell->failed, [WRONG] = cell->wrong, [SILENT] = cell->silent, [BAD] = cell->bad};
+
+    return choice_share(cell, counts[measure]);
+}
+
+static double mean_of(const struct choice_cell *cells, uint32_t n_cells, enum measure measure)
+{
+    double sum = 0;
     uint32_t n = 0;
 
     for (const struct choice_cell *cell = cells; cell < cells + n_cells; cell++) {
-        sum.failed += choice_share(cell, cell->failed);
-        sum.wrong += choice_share(cell, cell->wrong);
-        sum.silent += choice_share(cell, cell->silent);
+        sum += share_of(cell, measure);
         n += cell->runs > 0;
     }
-    return n > 0 ? (struct choice_shares){sum.failed / n, sum.wrong / n, sum.silent / n} : sum;
+    return n > 0 ? sum / n : 0;
+}
+
+// The standard error of that mean.
+static double error_of(const struct choice_cell *cells, uint32_t n_cells, enum measure measure)
+{
+    double variance = 0;
+    uint32_t n = 0;
+
+    for (const struct choice_cell *cell = cells; cell < cells + n_cells; cell++) {
+        const double share = share_of(cell, measure);
+
+        variance += cell->runs > 0 ? share * (1 - share) / cell->runs : 0;
+        n += cell->runs > 0;
+    }
+    return n > 0 ? sqrt(variance) / n : 0;
+}
+
+struct choice_shares choice_mean(const struct choice_cell *cells, uint32_t n_cells)
+{
+    return (struct choice_shares){.failed = mean_of(cells, n_cells, FAILED),
+                                  .wrong = mean_of(cells, n_cells, WRONG),
+                                  .silent = mean_of(cells, n_cells, SILENT)};
 }
 
 // --- the steps -----------------------------------------------------------------------------------
@@ -52,15 +82,6 @@ struct table {
     struct choice_row *rows, *end;
     uint32_t n_cells;
 };
-
-enum measure { FAILED, WRONG, SILENT };
-
-static double mean_of(const struct choice_cell *cells, uint32_t n_cells, enum measure measure)
-{
-    const struct choice_shares shares = choice_mean(cells, n_cells);
-
-    return measure == FAILED ? shares.failed : measure == WRONG ? shares.wrong : shares.silent;
-}
 
 static bool is_left(const struct choice_row *row)
 {
@@ -99,6 +120,27 @@ static void drop_harmful(const struct table *table, const struct choice_row *cur
         } else if (is_left(row) && is_job_sound &&
                    mean_of(row->cells, table->n_cells, SILENT) > SILENT_MAX + ROUNDING) {
             drop(table, row, current, SILENT, CHOICE_ADDS_WRONG_OUTPUT);
+        }
+    }
+}
+
+// A rejected current row sets no limit in the later steps. But a row that avoids its known issue
+// can meet a worse one.
+static void drop_worse_than_rejected(const struct table *table, const struct choice_row *current)
+{
+    const uint32_t n = table->n_cells;
+
+    for (struct choice_row *row = table->rows; row < table->end; row++) {
+        const double rise = mean_of(row->cells, n, BAD) - mean_of(current->cells, n, BAD);
+        const double a = error_of(row->cells, n, BAD);
+        const double b = error_of(current->cells, n, BAD);
+
+        if (is_left(row) && rise > SAME_SHARE + 2 * sqrt(a * a + b * b)) {
+            const bool fails_more =
+                mean_of(row->cells, n, FAILED) > mean_of(current->cells, n, FAILED);
+
+            drop(table, row, current, BAD,
+                 fails_more ? CHOICE_MORE_FAILURES : CHOICE_MORE_WRONG_OUTPUT);
         }
     }
 }
@@ -185,6 +227,9 @@ uint32_t choose(struct choice_row *rows, uint32_t n_rows, uint32_t n_cells, uint
     if (current != CHOICE_NONE) {
         drop_harmful(&table, &rows[current]);
     }
+    if (current != CHOICE_NONE && rows[current].step == CHOICE_REJECTED) {
+        drop_worse_than_rejected(&table, &rows[current]);
+    }
     keep_least(&table, WRONG, SAME_WRONG, CHOICE_MORE_WRONG_OUTPUT);
     keep_least(&table, FAILED, 1, CHOICE_MORE_FAILURES);
     if (current == CHOICE_NONE || is_sound(&rows[current], n_cells)) {
@@ -193,28 +238,13 @@ uint32_t choose(struct choice_row *rows, uint32_t n_rows, uint32_t n_cells, uint
     return take_cheap(&table);
 }
 
-// The standard error of the mean share of runs that finish with wrong output.
-static double silent_error(const struct choice_cell *cells, uint32_t n_cells)
-{
-    double variance = 0;
-    uint32_t n = 0;
-
-    for (const struct choice_cell *cell = cells; cell < cells + n_cells; cell++) {
-        const double share = choice_share(cell, cell->silent);
-
-        variance += cell->runs > 0 ? share * (1 - share) / cell->runs : 0;
-        n += cell->runs > 0;
-    }
-    return n > 0 ? sqrt(variance) / n : 0;
-}
-
 bool choice_is_close(const struct choice_row *rows, uint32_t n_rows, uint32_t n_cells,
                      uint32_t current)
 {
     for (uint32_t i = 0; is_sound(&rows[current], n_cells) && i < n_rows; i++) {
         if (rows[i].is_candidate && rows[i].slowdown <= SLOWDOWN_MAX &&
             fabs(mean_of(rows[i].cells, n_cells, SILENT) - SILENT_MAX) <
-                CLOSE_ERRORS * silent_error(rows[i].cells, n_cells)) {
+                CLOSE_ERRORS * error_of(rows[i].cells, n_cells, SILENT)) {
             return true;
         }
     }
