@@ -518,7 +518,7 @@ class Diff(WriteCase):
             screen = self.write('flink.yaml', *WITH_JOB[:-1]).stdout
             self.assertIn('    job.parallelism: 4 (was 1)\n', screen)
             self.put('flink.yaml', manifest(options, job))
-            written = json.loads(self.write('flink.yaml', *WITH_JOB[:-1], '--format', 'json').stdout)
+            written = json.loads(self.write('flink.yaml', *WITH_JOB[:-1], '--format=json').stdout)
             self.assertEqual(written['written']['files'][0]['fields'],
                              [{'field': 'job.parallelism', 'before': '1', 'after': '4'}])
 
