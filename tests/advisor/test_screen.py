@@ -90,6 +90,8 @@ class Decide(Case):
                 self.user.paste(screen, 'config.yaml')
                 self.user.write('config.yaml', self.user.read('config.yaml').replace('YOUR-', ''))
                 self.pass_ci()
+                self.assertEqual(self.user.json(*ADVISE)['lines'], [])
+                self.assertEqual('FORWARD-EDGE' in screen, 'FORWARD-EDGE' in self.screen(*ADVISE))
 
     def test_kept_failures_pass_ci_and_accept_no_duplicates(self):
         for sink in 'kafka', 'filesystem':

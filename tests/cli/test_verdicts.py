@@ -206,6 +206,22 @@ expect: {allow: [failed, hung, wrong-output, known-issues]}
             self.job('{at: 80%, kill: jobmanager}', sink='kafka', options=options)
             self.output('run', 'job.yaml', '--runs', 4, codes=(code,))
             self.sweep('grid.yaml', code=code)
+        self.assertIn('SINK-TWICE has expired', self.recoup('run', 'job.yaml', codes=(1,)))
+
+    def test_a_day_that_does_not_exist_accepts_nothing(self):
+        for day in '2999-13-45', '2999-02-31':
+            self.job('{at: 80%, kill: jobmanager}', sink='kafka',
+                     options={'# recoup': f'allow SINK-TWICE until {day}, a test'})
+            self.output('run', 'job.yaml', codes=(1,))
+            self.assertIn('is not a date', self.recoup('lint', 'flink.yaml', codes=(0, 1))
+                          + self.errors)
+
+    def test_a_bound_and_an_objective_leave_accepted_duplicates_accepted(self):
+        self.job('{at: 80%, kill: jobmanager}', 'expect: {delay: {at-most: 10 h}}', 'kafka',
+                 options=workspace.DUPLICATES)
+        self.assert_all_exit_with(0)
+        answer = self.json('recommend', 's.db', '--minimize', 'lost-work')
+        self.assertGreater(answer['best']['outcomes']['wrong-output'], 0)
 
     def test_stored_runs_are_not_judged_by_an_earlier_comment(self):
         for options, code in ({}, 1), (workspace.DUPLICATES, 0), ({}, 1):

@@ -44,10 +44,12 @@ static void add_findings(struct advice *advice, const struct hazard_context *con
             continue;
         }
         explain_omission(advice, finding);
-        // If a change brings such a note in, its comment or the verdict on the output has it.
+        // If a change brings such a note in, its comment or the verdict on the output has it. But
+        // the verdict on a sink that can duplicate rows says nothing of missing ones.
         bool is_shown = finding->hazard->is_silent || hazard_finding_is_always_shown(finding);
         bool needs_check = is_shown && finding->accepted == NULL &&
-                           hazard_report_find(&advice->findings, finding->hazard) != NULL;
+                           (hazard_report_find(&advice->findings, finding->hazard) != NULL ||
+                            (finding->hazard->loses_rows && hazard_can_duplicate(&context->job)));
         if (needs_suppression || needs_check || hazard_finding_is_open(finding) ||
             (!context->job.is_known && finding->accepted == NULL)) {
             hazard_report_add(&advice->risks, finding);

@@ -154,9 +154,6 @@ static void describe_wrong_output(const struct campaign_sample *sample,
                                "configuration:\n"
                                "  # recoup: allow SINK-TWICE until YYYY-MM-DD, REASON\n");
     }
-    if (is_due_to_sink && sample->expired_allowance != NULL) {
-        results_text_add(text, "the existing comment has expired, or lacks a date or a reason\n");
-    }
 }
 
 static void note_idle_faults(const struct results_fault_counts *faults, struct results_text *notes)

@@ -71,7 +71,6 @@ static void find_allowance(struct campaign_sample *sample)
     context.today = sample->request.options->today;
     hazard_remedy(&context, hazard_of_root(MODEL_ROOT_SINK_TWICE), &finding);
     sample->allowance = finding.accepted;
-    sample->expired_allowance = finding.expired;
     sample->allows_no_recovery = hazard_is_suppressed(&context, hazard_find("RECOVERY-OFF"));
 }
 

@@ -38,8 +38,7 @@ struct campaign_sample {
     struct campaign_settings settings;
     struct campaign_known_issues issues;
     struct results_observation *runs[SCENARIO_FAILURE_COUNT];
-    // The comment that allows SINK-TWICE, and one that is incomplete or has expired; or NULL.
-    const struct config_allowance *allowance, *expired_allowance;
+    const struct config_allowance *allowance; // the comment that allows SINK-TWICE, or NULL
     bool allows_no_recovery; // a comment suppresses RECOVERY-OFF
     // Of the run with the scenario's own seed. The caller sets them before a baseline is written.
     enum model_outcome own_outcome;

@@ -304,7 +304,10 @@ struct hazard_job hazard_job_describe(const struct scenario *scenario)
     }
     job.flush_ns = sim_law_mean_approximate(&config->storage.latency[MODEL_STORAGE_APPEND]) +
                    sim_law_mean_approximate(&config->storage.latency[MODEL_STORAGE_FLUSH]);
-    job.session_granted_max_ns = config->ha.session_granted_max_ns;
+    // A ZooKeeper that a fix adds is simulated with the default.
+    job.session_granted_max_ns = config->ha.kind == MODEL_HA_ZOOKEEPER
+                                     ? config->ha.session_granted_max_ns
+                                     : SCENARIO_SESSION_GRANTED_S * NS_PER_S;
     job.workers = config->cluster.workers;
     add_if(&job, JOB_REPORT_RACE, has_report_race(config, parallelism));
     job.report_bytes = model_report_estimate_bytes(config);

@@ -32,11 +32,19 @@ static void find_damage(const struct hazard_context *context, struct results_fin
         const struct hazard *hazard = hazard_at(i);
         struct hazard_finding finding;
 
-        if (hazard->impact == HAZARD_WRONG_OUTPUT && !is_left_to_runs(context, hazard) &&
-            hazard_test(context, hazard, &finding) && hazard_finding_is_open(&finding) &&
-            finding.damage != HAZARD_DAMAGE_NONE &&
-            !scenario_allows_wrong_output(context->scenario)) {
+        if (hazard->impact != HAZARD_WRONG_OUTPUT || !hazard_test(context, hazard, &finding) ||
+            !hazard_finding_is_open(&finding) || finding.damage == HAZARD_DAMAGE_NONE ||
+            scenario_allows_wrong_output(context->scenario)) {
+            continue;
+        }
+        if (!is_left_to_runs(context, hazard)) {
             add_damage(&finding, findings);
+        }
+        if (finding.expired != NULL) {
+            results_text_format(&findings->risks,
+                                "the comment that allows %s has expired, or lacks a date or a "
+                                "reason\n",
+                                hazard->name);
         }
     }
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "scenarios/config/command.h"
+#include "util/date.h"
 #include "util/decode.h"
 #include "util/input/input.h"
 #include "util/names.h"
@@ -299,8 +300,10 @@ static void read_allowances(struct config_reader *reader, struct scenario_memory
         if (comment == NULL || !allowance_read(memory, comment, end, line, &allowance)) {
             continue;
         }
-        bool is_date =
-            starts_like(allowance.until, DATE) && strlen(allowance.until) == strlen(DATE);
+        struct util_date date;
+        bool is_date = starts_like(allowance.until, DATE) &&
+                       strlen(allowance.until) == strlen(DATE) &&
+                       util_date_read(allowance.until, &date);
         if (!is_date && allowance.until[0] != '\0' && reader != NULL) {
             config_complain(reader, false, line, 1,
                             "'%.40s' is not a date such as 2027-03-01, so this comment suppresses "

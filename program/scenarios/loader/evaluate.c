@@ -299,13 +299,9 @@ static bool is_expected(const struct scenario *scenario, const char *invariant)
 }
 
 // Leftover files cost only space, and a late flush (S9) only matters if events are lost meanwhile.
-// A run with a bad outcome gets no such leniency, so that it keeps its exit code.
 static bool is_harmless(const struct model_result *result, const struct model_finding *finding)
 {
     int64_t lost_ns = 0;
-    if (model_result_outcome(result) != MODEL_OUTCOME_FINISHED) {
-        return false;
-    }
     if (finding->root == MODEL_ROOT_NOT_FLUSHED && strcmp(finding->invariant, "S9") == 0) {
         (void)scenario_metric_value(result, -1, "lost-work.not-recorded", &lost_ns);
         return lost_ns == 0;
@@ -321,6 +317,14 @@ static void mark_unexpected(const struct scenario *scenario, const struct model_
     bool is_exact = scenario->expects_state || scenario->expected_findings != NULL;
     bool allows_all = !scenario->expects || (scenario->expects_outcome && !is_exact);
     uint64_t allowed_roots = allows_all ? UINT64_MAX : scenario->allowed_roots;
+    const enum model_outcome outcome = model_result_outcome(result);
+    const bool is_accepted =
+        outcome == MODEL_OUTCOME_WRONG_OUTPUT && !rejects_output(scenario, result);
+    // A run with a bad outcome that no file accepts gets no leniency.
+    const bool is_lenient = !is_exact && (outcome == MODEL_OUTCOME_FINISHED || is_accepted);
+
+    // Whoever accepts wrong output accepts the violations that cause it.
+    allowed_roots |= is_accepted ? UINT64_C(1) << result->diagnosis.root : 0;
     // One known issue can violate several invariants, and a later release may check more of them.
     for (uint32_t i = 0; i < result->n_findings; i++) {
         const struct model_finding *finding = &result->findings[i];
@@ -331,7 +335,7 @@ static void mark_unexpected(const struct scenario *scenario, const struct model_
     for (uint32_t i = 0; i < result->n_findings; i++) {
         const struct model_finding *finding = &result->findings[i];
         bool passes = finding->hazard != NULL && ((allowed_roots >> finding->root & 1) != 0 ||
-                                                  (!is_exact && is_harmless(result, finding)));
+                                                  (is_lenient && is_harmless(result, finding)));
         is_unexpected[i] = !passes && !is_expected(scenario, finding->invariant);
     }
 }

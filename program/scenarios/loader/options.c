@@ -9,6 +9,7 @@
 #include "models/storage.h"
 #include "scenarios/loader/loader.h"
 #include "sim/law.h"
+#include "util/input/limits.h"
 
 #define NONE SIZE_MAX
 #define DRAFT(field) offsetof(struct scenario_draft, field)
@@ -405,8 +406,9 @@ static const struct scenario_option rows[] = {
      "Kubernetes: whether the old leader's address is removed before the new one appears. "
      "by-chance simulates K8S-RACE; the others force its outcome.",
      NULL},
-    {SCENARIO_SECTION_HA, "session-granted-max", SCENARIO_DURATION, NULL, 1, TIME_MAX, "40 s",
-     SCENARIO_ASSUMED, CONFIG(ha.session_granted_max_ns), NONE,
+    {SCENARIO_SECTION_HA, "session-granted-max", SCENARIO_DURATION, NULL, 1, TIME_MAX,
+     LIMIT_TEXT(SCENARIO_SESSION_GRANTED_S) " s", SCENARIO_ASSUMED,
+     CONFIG(ha.session_granted_max_ns), NONE,
      "ZooKeeper: the longest session timeout that the server grants (20 ticks).",
      "ZooKeeper's sample configuration, tickTime 2000 ms"},
     {SCENARIO_SECTION_HA, "container-check-interval", SCENARIO_DURATION, NULL, 1, TIME_MAX, NULL, 0,

@@ -18,6 +18,7 @@
 #include "util/text.h"
 
 #define SCENARIO_ERRORS_MAX 20u
+#define SCENARIO_SESSION_GRANTED_S 40 // the default of ha.session-granted-max
 
 // One message about the input. `file` is the path as given ("--set" and "--fault" for overrides).
 struct scenario_message {

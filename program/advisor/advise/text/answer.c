@@ -59,7 +59,7 @@ static void describe_today(const struct advice *advice, const char *subject,
                                           : " mostly",
                         often == 0 || is_fleet ? "" : "s");
     advice_describe_types(advice, often != 0 ? often : ever, text);
-    results_text_add(text, often != 0 && often != notably ? ", and sometimes after others." : ".");
+    results_text_add(text, often != 0 && often != notably ? ", and sometimes otherwise." : ".");
 }
 
 static void describe_decision(const struct advice *advice, const char *subject,

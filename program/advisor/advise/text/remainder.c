@@ -190,7 +190,6 @@ static void describe_kept_faults(const struct scenario *scenario, struct results
 static void add_assumptions(const struct advice *advice, struct document *document)
 {
     const struct advise_job *job = &advice->job;
-    const struct model_config *config = &job->scenario.config;
     struct results_text text = {0};
     char time[RESULTS_UNITS_SIZE];
     results_text_format(&text, "%s JobManager pause of %s%s",
@@ -224,9 +223,9 @@ static void add_assumptions(const struct advice *advice, struct document *docume
     if (job->fleet.simulate == NULL) {
         describe_kept_faults(&job->scenario, &text);
     }
-    if (config->ha.session_granted_max_ns > 0 && is_suspended_by_pause(advice)) {
+    if (is_suspended_by_pause(advice)) {
         results_text_format(&text, " ZooKeeper's maxSessionTimeout is %s (ha.session-granted-max).",
-                            results_duration(time, config->ha.session_granted_max_ns));
+                            results_duration(time, job->context.job.session_granted_max_ns));
     }
     if (advice->is_tuned) {
         struct results_text bytes = {0};

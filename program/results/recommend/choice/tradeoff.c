@@ -49,6 +49,16 @@ static const struct survey_point *part_of(const struct survey_point *point, uint
     return point->n_members > 0 ? point->members[index] : point;
 }
 
+bool tradeoff_has_bad_runs(const struct survey *survey, const struct survey_point *point)
+{
+    for (uint32_t m = 0; m < count_parts(point); m++) {
+        if (count_for_choice(survey, part_of(point, m)).bad > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 struct choice_cell tradeoff_count(const struct survey_point *point)
 {
     struct choice_cell cell = {0};

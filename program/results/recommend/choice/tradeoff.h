@@ -66,6 +66,8 @@ const struct survey_point *tradeoff_sampled_point(const struct tradeoff *tradeof
 bool tradeoff_is_in_grid(const struct survey *survey, uint32_t point);
 // Whether a point has runs, and differs from the center of an axis at most in that axis.
 bool tradeoff_is_in_table(const struct tradeoff *tradeoff, uint32_t axis, uint32_t point);
+// Whether a run of a point fails, hangs, or has wrong output that the user does not accept.
+bool tradeoff_has_bad_runs(const struct survey *survey, const struct survey_point *point);
 // Counts the failed runs and the wrong output of a point, whatever the user accepts.
 struct choice_cell tradeoff_count(const struct survey_point *point);
 // The change of a metric from one point to another.

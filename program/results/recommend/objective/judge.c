@@ -90,7 +90,7 @@ static void measure_point(struct recommendation *r, struct recommend_point *poin
     point->warnings |= source->n_failover == 0 ? RESULTS_WARNING_NO_FAILURE : 0;
     point->warnings |=
         source->outcomes.counts[MODEL_OUTCOME_HUNG] > 0 ? RESULTS_WARNING_CENSORED : 0;
-    point->meets = source->outcomes.bad == 0;
+    point->meets = !tradeoff_has_bad_runs(r->survey, source);
     for (uint32_t b = 0; b < r->question->n_bounds; b++) {
         point->bounds[b] = measure_parts(r, point, b);
         point->meets = point->meets && point->bounds[b].meets;

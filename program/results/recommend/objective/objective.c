@@ -353,10 +353,10 @@ static void tell_neighbours(struct teller *t)
                                       : amount(mean, goal_quantity(t->q), n->goal.mean, true),
             n->goal.lacks_common_runs ? FEW_COMMON_RUNS
                                       : interval(&span, goal_quantity(t->q), &n->goal.t, true),
-            point->source->outcomes.bad > 0  ? "; not every run finishes"
-            : !point->meets                  ? "; exceeds a bound"
-            : point->source->flagged != NULL ? "; has a known issue"
-                                             : "");
+            tradeoff_has_bad_runs(r->survey, point->source) ? "; not every run finishes"
+            : !point->meets                                 ? "; exceeds a bound"
+            : point->source->flagged != NULL                ? "; has a known issue"
+                                                            : "");
     }
     if (r->n_neighbours > NEIGHBOURS_MAX) {
         say(t, "", RESULTS_DIM, "and %" PRIu32 " more (--format json lists all)",
