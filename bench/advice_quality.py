@@ -12,6 +12,7 @@ import argparse
 import json
 import math
 import pathlib
+import re
 import statistics
 import subprocess
 import sys
@@ -47,8 +48,6 @@ high-availability.type: NONE
 high-availability.storageDir: %s/ha
 high-availability.zookeeper.quorum: zk:2181
 """
-# The comment with which an owner who keeps these options tells `lint` so.
-PREFERS_FAILURES = '# recoup: allow NO-HA until 2099-01-01, a failure alerts us\n'
 STORAGES = {'hdfs': 'hdfs://', 'nfs': 'file:///mnt', 's3': 's3://bucket'}
 
 
@@ -114,12 +113,6 @@ def chosen_row(answer: Any) -> Any:
     return next(row for row in answer['choices'] if row['verdict'] == 'recommended')
 
 
-def must_decide(answer: Any) -> bool:
-    return any(row['needs_acceptance']
-               and chosen_row(answer)['failed_ppm'] - row['failed_ppm'] > 50_000
-               for row in answer['choices'])
-
-
 def simulate(program: Program, text: str, has_faults: bool) -> Figures:
     (program.folder / 'pasted.yaml').write_text(text)
     cells = []
@@ -146,17 +139,18 @@ def find_excess(written: Figures, new: Figures, least_wrong: float) -> float:
 
 
 def follow_into_ci(program: Program, job: Job) -> Iterator[str]:
-    """Writes each choice of the owner, and yields the commands of a CI that then do not pass."""
+    """Follows the screen of each choice, and yields the commands of a CI that do not pass."""
     storage = next(uri for name, uri in STORAGES.items() if f'profile: {name}' in job.body)
     for number, words in enumerate([[], ['--accept', 'SINK-TWICE']]):
         project = Program(program.path, program.folder / f'choice-{number}')
         project.folder.mkdir()
         (project.folder / 'job.yaml').write_text(job.body + 'config-file: config.yaml\n')
         (project.folder / 'config.yaml').write_text(CONFIG % storage)
+        screen = project.run('advise', 'job.yaml', *words, '-j1').stdout
         project.run('advise', 'job.yaml', *words, '-j1', '--write')
-        config = project.folder / 'config.yaml'
-        if not words and 'high-availability.type: NONE' in config.read_text():
-            config.write_text(config.read_text() + PREFERS_FAILURES)
+        for name, lines in re.findall(r'(?:pass|failures),\sadd\sto\s(\S+):\n((?:.+\n)+)', screen):
+            with (project.folder / name).open('a') as file:
+                file.write(lines)
         for command in (['lint'], ['bless', '--why=First', '-j1'], ['check', '-j1']):
             if project.run(*command, 'job.yaml').returncode != 0:
                 yield ' '.join([command[0], *words])
@@ -179,7 +173,8 @@ def compare(seed: int, program: Program, previous: Program) -> Result:
         job.kind, has_defaults, written, old, new,
         [chosen_row(each)['row'] for each in (answer, *others)],
         all(fixes_of(each) == fixes_of(answer) for each in others),
-        all(fixes_of(each) == fixes_of(answer) for each in routes), must_decide(answer),
+        all(fixes_of(each) == fixes_of(answer) for each in routes),
+        answer['decide'] is not None,
         find_excess(written, new, least_wrong_output(others)),
         list(follow_into_ci(program, job)) if has_defaults and job.kind != KINDS[0] else [])
 

@@ -106,6 +106,20 @@ class Decide(Case):
                 self.append('config.yaml', 'restart-strategy.type: exponential-delay\n')
                 self.user.run('lint', 'job.yaml', codes=(1,))
 
+    def test_failures_that_no_option_prevents_blame_no_rule_and_can_pass_ci(self):
+        self.start('filesystem', {'pekko.ask.timeout': '40 s'})
+        self.append('job.yaml', 'preset: standalone-zookeeper\n')
+        self.user.write('job.yaml', self.user.read('job.yaml').replace(
+            '{at: 60%, kill: jobmanager}',
+            '{at: 20 s, kill: taskmanager, target: 0}, {at: 100 s, kill: taskmanager, target: 1}'))
+        screen = self.screen(*ADVISE)
+        self.assertRegex(unwrapped(screen), r'^job fails .* whatever the options\. Keep the')
+        self.user.run('bless', 'job.yaml', '--runs=40', '--why', 'First.')
+        self.user.run('check', 'job.yaml', codes=(1,))
+        self.append('job.yaml', re.search(r'(?m)^expect: .*\n', screen)[0])
+        self.user.run('bless', 'job.yaml', '--why', 'Allowed.')
+        self.user.run('check', 'job.yaml')
+
     def test_a_job_without_a_sink_gets_its_fixes(self):
         self.start(None, {})
         self.assertIsNone(self.user.json(*ADVISE)['decide'])

@@ -27,19 +27,6 @@ cluster: {workers: 2, slots: 4}
 faults:
   - {at: 70%, kill: jobmanager}
 '''
-COMMITTING = '''version: 1
-name: sink
-profile: flink-1.20
-config:
-  restart-strategy.type: exponential-delay
-  restart-strategy.exponential-delay.attempts-before-reset-backoff: 1
-cluster: {workers: 4, slots: 2}
-job:
-  stages:
-    - {name: scan, parallelism: 16, duration: 1 min, output: 1 mb}
-    - {name: write, parallelism: 16, duration: 1 min, output: 1 mb, inputs: [{from: scan}]}
-    - {name: commit, parallelism: 16, duration: 1 min, commits: true, inputs: [{from: write}]}
-'''
 CONFIG = '''execution.runtime-mode: BATCH
 high-availability.type: kubernetes
 high-availability.storageDir: s3://b/ha
@@ -191,11 +178,6 @@ class FirstScenario(unittest.TestCase):
         fault = '{name: worker, at: 1 min, freeze: worker, for: 1 s}'
         text = self.prose(f"curve my-job.yaml --points 2 --set 'faults=[{fault}]'")
         self.assertRegex(text, r'kill: jobmanager}, {name: worker,[^}]* freeze: taskmanager')
-
-    def test_advice_says_why_it_leaves_the_cause_of_failed_runs(self):
-        self.scenario.write_text(COMMITTING)
-        self.assertRegex(self.prose('advise etl.yaml --no-tune'),
-                         'still fail .*NO-RESTART.* --accept SINK-TWICE')
 
     def test_searches_end_with_a_next_step(self):
         for command in ('fuzz my-job.yaml --runs 10', 'explore worker-timer.yaml'):

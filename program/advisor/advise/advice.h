@@ -138,6 +138,7 @@ struct advice {
     struct hazard_report changes; // the plan, and the exempt errors to suppress
     struct hazard_report risks;   // what remains with the plan
     struct advice_effect effects[SCENARIO_FAILURE_COUNT];
+    struct results_outcomes fixed_outcomes; // with all fixes, and no added failure
     struct results_fault_counts faults; // of a single job's own faults, without the changes
 
     struct advice_alternative alternatives[ADVICE_ALTERNATIVES_MAX];

@@ -133,6 +133,12 @@ void advice_review_plan(struct advice *advice)
         row->damage = advice_measure_damage(
             &advice->job, &(struct advise_variant){.plan = &row->plan}, &row->trials);
     }
+    const struct advise_trial *fixed =
+        advice->rows[ADVICE_ALL_FIXES].trials.of[SCENARIO_FAILURE_NONE];
+
+    if (fixed != NULL) {
+        advice->fixed_outcomes = advise_summarize(&advice->job, fixed).outcomes;
+    }
     note_added_wrong_output(advice);
     for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
         hazard_report_add(&advice->changes, &advice->plan.findings[i]);

@@ -271,7 +271,11 @@ static void describe_unfinished(const struct advice *advice, const char *subject
         scenario_count_kept_faults(&advice->job.scenario) > 0 ? "with its own faults alone"
                                                               : "without any failure",
         has_remedy ? "" : ", whatever the options");
-    describe_cause(&advice->effects[NONE].recommended.outcomes, false, text);
+    // The cause that no option removes is the one that remains with all fixes.
+    describe_cause(has_remedy || advice->fixed_outcomes.bad == 0
+                       ? &advice->effects[NONE].recommended.outcomes
+                       : &advice->fixed_outcomes,
+                   false, text);
     results_text_add(text, ". ");
 }
 

@@ -132,19 +132,54 @@ static void describe_comments(const struct advice *advice, struct results_text *
     }
 }
 
-// `check` and `sweep` judge the runs with the scenario's own faults.
-static bool needs_expectation(const struct advice *advice)
+// `check` and `sweep` judge the runs with the scenario's own faults. A crash stands for them if
+// they are no type of their own.
+static bool needs_allowance(const struct advice *advice, enum model_outcome outcome)
 {
     const struct scenario *scenario = &advice->job.scenario;
+    const enum scenario_failure_type own = advice_has_type(advice, SCENARIO_FAILURE_SCENARIO)
+                                               ? SCENARIO_FAILURE_SCENARIO
+                                               : SCENARIO_FAILURE_KILLED;
 
-    return scenario->config.n_faults > 0 &&
-           (scenario->allowed_outcomes >> MODEL_OUTCOME_FAILED & 1) == 0 &&
+    return scenario->config.n_faults > 0 && advice->job.fleet.simulate == NULL &&
+           advice->effects[own].recommended.outcomes.counts[outcome] > 0 &&
+           (scenario->allowed_outcomes >> outcome & 1) == 0 &&
            (advice->job.input.overrides == NULL || advice->job.input.overrides->text == NULL);
+}
+
+// The outcomes that `expect` must also allow, or NULL.
+static const char *missing_allowance(const struct advice *advice)
+{
+    const bool fails = needs_allowance(advice, MODEL_OUTCOME_FAILED);
+
+    if (needs_allowance(advice, MODEL_OUTCOME_HUNG)) {
+        return "failed, hung";
+    }
+    return fails ? "failed" : NULL;
+}
+
+// `purpose` begins the sentence.
+static void add_expectation(const struct advice *advice, const char *purpose,
+                            struct document *document)
+{
+    const struct scenario *scenario = &advice->job.scenario;
+    const char *outcomes = missing_allowance(advice);
+    struct results_text lead = {0};
+
+    if (outcomes == NULL) {
+        return;
+    }
+    results_text_format(&lead, "%s, %s ", purpose,
+                        scenario->expects ? "extend expect in" : "add to");
+    results_shown(&lead, scenario->path);
+    results_text_add(&lead, scenario->expects ? " by:" : ":");
+    document_add(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, NULL, &lead);
+    document_format(document, DOCUMENT_CODE, DOCUMENT_SHORTEST, "%sallow: [%s]%s\n",
+                    scenario->expects ? "" : "expect: {", outcomes, scenario->expects ? "" : "}");
 }
 
 static void add_kept_failures(const struct advice *advice, struct document *document)
 {
-    const struct scenario *scenario = &advice->job.scenario;
     struct results_text lead = {0};
     struct results_text code = {0};
 
@@ -164,15 +199,7 @@ static void add_kept_failures(const struct advice *advice, struct document *docu
     document_add(document, code.size > 0 ? DOCUMENT_LEAD : DOCUMENT_TEXT, DOCUMENT_SHORTEST, NULL,
                  &lead);
     document_add(document, DOCUMENT_CODE, DOCUMENT_SHORTEST, NULL, &code);
-    if (needs_expectation(advice)) {
-        results_text_add(&lead, scenario->expects ? "For check and sweep to pass, extend expect in "
-                                                  : "For check and sweep to pass, add to ");
-        results_shown(&lead, scenario->path);
-        results_text_add(&lead, scenario->expects ? " by:" : ":");
-        document_add(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, NULL, &lead);
-        document_format(document, DOCUMENT_CODE, DOCUMENT_SHORTEST, "%s\n",
-                        scenario->expects ? "allow: [failed]" : "expect: {allow: [failed]}");
-    }
+    add_expectation(advice, "For check and sweep to pass", document);
 }
 
 void advice_add_decision(const struct advice *advice, struct document *document)
@@ -205,7 +232,7 @@ void advice_decision_json(const struct advice *advice, struct results_json *json
     results_text_clear(&text);
     describe_comments(advice, &text);
     results_json_put_string(json, "keep_comments", results_text_string(&text));
-    results_json_put_bool(json, "keep_needs_expect", needs_expectation(advice));
+    results_json_put_bool(json, "keep_needs_expect", missing_allowance(advice) != NULL);
     results_json_end_object(json);
     results_text_release(&text);
 }
@@ -248,6 +275,9 @@ void advice_add_offers(const struct advice *advice, struct document *document)
 
     if (!advice_has_runs(advice)) {
         return;
+    }
+    if (!advice_asks_to_decide(advice)) {
+        add_expectation(advice, "If check may pass with these failures", document);
     }
     if (advice->prefers_held_back) {
         results_text_add(&lead, "Job recovery would be better.");
