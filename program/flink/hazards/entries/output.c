@@ -160,7 +160,7 @@ static void describe_committer(struct hazard_check *check)
     if ((commits_files(context) && waits_for_all_writers(&context->job)) ||
         plans_committers_late(check)) {
         finding->severity = HAZARD_WARNING;
-        finding->remedy = "The committer already waits for all writers, so duplicates are rare.";
+        finding->remedy = "The committer already waits for all writers. Keep its commit short.";
         risk = "A failure just before or during the final commit can duplicate rows. Check the "
                "output after a failover.";
     }
