@@ -12,7 +12,7 @@ import unittest
 import formats
 import paste_property
 from support import HA, RECOVERY, unwrapped
-from test_write import APPLICATION, GOOD, JVM, WITH_JOB, WriteCase, manifest, without
+from test_write import ANY_JOB, APPLICATION, GOOD, JVM, WITH_JOB, WriteCase, manifest, without
 
 STORAGE = 'high-availability.storageDir'
 AUTO = 'execution.batch.adaptive.auto-parallelism.enabled'
@@ -113,7 +113,7 @@ class Alone(WriteCase):
             self.put(name, text)
             with self.subTest(seed=seed):
                 before = paste_property.simulate(self.user, name, ())
-                self.assertNotIn('not written', self.write(name, *WITH_JOB).stderr)
+                self.assertNotIn('not written', self.write(name, *ANY_JOB).stderr)
                 if self.user.read(name) == text:
                     continue
                 changed += 1

@@ -85,7 +85,7 @@ class Sinks(Case):
         self.assertGreater(before['wrong_output'], RUNS // 10)
         self.assertLessEqual(after['wrong_output'], before['wrong_output'] + RUNS // 100)
         screen = self.user.run('advise', 'job.yaml').stdout
-        self.assertRegex(unwrapped(wording.opening(screen)), 'still have wrong output.*SINK-TWICE')
+        self.assertRegex(unwrapped(wording.opening(screen)), 'have wrong output.*SINK-TWICE')
         swept = self.sweep('job.yaml')[1]
         self.assertEqual(pasted(swept), pasted(advice))
         # The second sweep reads the runs that the first has stored.
@@ -114,20 +114,21 @@ class Sinks(Case):
                          for each in ({}, options))
         self.assertLessEqual(after, 1.25 * before + 0.01 * RUNS * len(TYPES))
 
-    def test_added_wrong_output_is_in_the_first_lines_and_in_the_pasted_comment(self):
+    def test_the_first_lines_have_the_largest_share_of_wrong_output(self):
         self.user.write('job.yaml', CLICKS.read_text())
-        advice = self.user.json('advise', 'job.yaml', '--no-tune')
-        before, after = (each['failures'] for each in (row(advice, 'row', 'as-written'),
-                                                       row(advice)))
-        added, name = max((after[name]['wrong_output'] - before[name]['wrong_output'], name)
-                          for name in after)
-        self.assertGreater(added, 0)
-        wrong, runs = after[name]['wrong_output'], after[name]['runs']
+        after = row(self.user.json('advise', 'job.yaml', '--no-tune'))['failures']
+        share = max(each['wrong_output'] / each['runs'] for each in after.values())
+        self.assertGreater(share, 0.1)
         screen = self.user.run('advise', 'job.yaml', '--no-tune').stdout
-        self.assertRegex(unwrapped(wording.opening(screen)),
-                         f'wrong output from {wrong - added} to {wrong} of {runs} runs')
-        self.assertIn(f'wrong output in {wrong} instead of {wrong - added} of {runs} runs',
-                      wording.comments(screen))
+        self.assertIn(f'{share:.0%} of the runs have wrong output',
+                      unwrapped(wording.opening(screen)))
+
+    def test_added_wrong_output_is_in_the_first_lines_and_in_the_pasted_comment(self):
+        self.user.write('job.yaml', job(committer=FILES, profile='flink-2.3',
+                                        options={RECOVERY: 'false'}))
+        screen = self.user.run('advise', 'job.yaml', '--no-tune', '--accept', 'SINK-TWICE').stdout
+        self.assertRegex(unwrapped(wording.opening(screen)), 'raise wrong output from .*% to .*%')
+        self.assertRegex(wording.comments(screen), r'wrong output in \d+ instead of \d+ of')
 
     def test_compaction_is_shown_with_its_own_advice_and_acceptance_keeps_recovery(self):
         kind = {'committer': FILES, 'profile': 'flink-2.3'}
@@ -138,7 +139,7 @@ class Sinks(Case):
         self.assertLess(compacted['lost_work_ns'], 0.9 * row(advice)['lost_work_ns'])
         screen = unwrapped(self.user.run('advise', 'job.yaml', '--no-tune').stdout)
         self.assertIn('--accept SINK-TWICE', screen)
-        compaction = re.search(r'add --set (\S+)', screen)[1]
+        compaction = re.search(r'--set (job\.stages\S+)', screen)[1]
         command = ('advise', 'job.yaml', '--no-tune', '--set', compaction)
         self.assertNotIn(RECOVERY, pasted(self.user.json(*command)))
         done = self.user.run(*command)

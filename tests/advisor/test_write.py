@@ -35,8 +35,9 @@ OLD = {**REST, TYPE: 'fixed-delay', 'restart-strategy.fixed-delay.attempts': '1'
 HEAD = formats.flat(REST)
 ADDED = f'{ATTEMPTS}: 30\n'
 APPLICATION = '  job:\n    jarURI: local:///a.jar\n'
+ANY_JOB = ('job.yaml', '--no-tune', '--runs', 4, '-j', 1)
 # Subtasks that read their input at once gain nothing from a restart delay.
-WITH_JOB = ('job.yaml', '--no-tune', '--runs', 4, '-j', 1, '--set=job.stages.sum.reading=1%')
+WITH_JOB = (*ANY_JOB, '--set=job.stages.sum.reading=1%')
 
 
 def without(options, *keys):

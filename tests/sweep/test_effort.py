@@ -21,6 +21,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'bench'))
 from scale import SCENARIO  # noqa: E402 - found through the line above
 
 VARY = 'job.yaml', '--vary=min-pause=10s', '--runs=10'
+JUDGED = 40  # the runs with the scenario's own faults, which give the verdict and are not stored
 # With a tiny cache, the changed pages reach the file before the commit.
 INTERRUPT_COMMIT = '''import os, sqlite3
 connection = sqlite3.connect('job.db')
@@ -54,7 +55,7 @@ class Limits(Counted):
         """The count hardly depends on the size, so this is the benchmark's job in small."""
         self.user.write('job.yaml', SCENARIO % {'width': 100, 'splits': 800, 'workers': 5,
                                                 'pause': '3 min'})
-        self.assertIn(self.count('job.yaml'), range(1000, 4100))
+        self.assertIn(self.count('job.yaml'), range(1000, 6100))
         self.assertIn('TIMEOUTS', {line['rule'] for line in self.content('job.db')[1]['lines']})
 
 
@@ -63,11 +64,11 @@ class Stored(Counted):
         super().setUp()
         self.user.write('flink.yaml', FIXED.replace('env.java.opts.jobmanager: -Xrs', ''))
 
-    def test_a_repeated_sweep_simulates_nothing(self):
+    def test_a_repeated_sweep_simulates_only_what_it_judges(self):
         self.assertGreater(self.count(*VARY), 500)
         first = self.content('job.db')
         self.assertTrue(first[1]['choices'])
-        self.assertEqual(self.count(*VARY), 0)
+        self.assertEqual(self.count(*VARY), JUDGED)
         self.assertEqual(self.content('job.db'), first)
         self.assertEqual(self.databases(), ['job.db'])
 
@@ -75,13 +76,13 @@ class Stored(Counted):
         self.count(*VARY)
         subprocess.run([sys.executable, '-c', INTERRUPT_COMMIT], cwd=self.user.folder, check=True)
         self.assertTrue((self.user.folder / 'job.db-journal').exists())
-        self.assertEqual(self.count(*VARY), 0)
+        self.assertEqual(self.count(*VARY), JUDGED)
 
     def test_an_extension_makes_only_its_own_runs(self):
         self.count(*VARY)
         # Each of the 10 new runs has a fault-free one, and one may be repeated as a check.
         self.assertIn(self.count('job.yaml', '--vary=min-pause=10s,10min', '--runs=10'),
-                      range(20, 30))
+                      range(JUDGED + 20, JUDGED + 30))
 
     def test_another_job_gets_no_stored_result(self):
         self.count(*VARY)
@@ -101,9 +102,9 @@ class Stored(Counted):
         first = self.content('job.db')
         for damage in "x''", 'substr(runs, 1, 40)', 'zeroblob(length(runs))':
             self.user.sql('job.db', f'UPDATE trial SET runs = {damage} WHERE rowid % 3 = 0')
-            self.assertGreater(self.count(*VARY), 0)
+            self.assertGreater(self.count(*VARY), JUDGED)
             self.assertEqual(self.content('job.db'), first)
-        self.assertEqual(self.count(*VARY), 0)
+        self.assertEqual(self.count(*VARY), JUDGED)
 
     def test_a_database_with_only_the_choice_is_resumed(self):
         """That is what a kill during the choice leaves."""

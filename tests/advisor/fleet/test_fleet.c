@@ -18,12 +18,15 @@ struct fleet {
 static void fleet_init(struct fleet *f)
 {
     static char names[3][2] = {"a", "b", "c"};
+    static struct fleet_decision no_options;
+    static struct hazard_finding remedy;
 
     memset(f, 0, sizeof *f);
     for (uint32_t i = 0; i < 3; i++) {
         struct fleet_facts *facts = &f->jobs[i].facts;
 
         f->jobs[i].name = names[i];
+        f->jobs[i].decision = &no_options;
         facts->state = i == 0 ? FLEET_OUT : FLEET_JOB;
         facts->start_ns = 1000 * NS_PER_DAY + i;
         facts->end_ns = facts->start_ns + (i == 1 ? 6 * NS_PER_DAY + 1 : HOUR);
@@ -39,7 +42,7 @@ static void fleet_init(struct fleet *f)
     }
     f->jobs[2].cases[FLEET_WITHOUT].later_ns = -HOUR;
     f->answer = (struct fleet_answer){.jobs = f->jobs, .n_jobs = 3, .advice = &f->advice};
-    f->advice.plan.n_findings = 1;
+    f->advice.plan = (struct hazard_report){.findings = &remedy, .n_findings = 1};
 }
 
 static void the_period_is_whole_days(void **state)

@@ -72,14 +72,17 @@ static void wrap_command(const char *command, struct results_text *text)
 static void add_offer(const struct advice *advice, enum advice_row_id id, const char *label,
                       struct results_text *lead, struct document *document)
 {
+    // The monthly table has a row for compaction too.
+    const enum document_length from = id == ADVICE_COMPACTED && advice->rows[id].month.runs > 0
+                                          ? DOCUMENT_SHORTER
+                                          : DOCUMENT_SHORTEST;
     struct results_text command = {0};
     struct results_text lines = {0};
 
     advice_describe_command(advice, id, &command);
     wrap_command(results_text_string(&command), &lines);
-    document_add(document, label != NULL ? DOCUMENT_NOTE : DOCUMENT_LEAD, DOCUMENT_SHORTEST, label,
-                 lead);
-    document_add(document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, NULL, &lines);
+    document_add(document, label != NULL ? DOCUMENT_NOTE : DOCUMENT_LEAD, from, label, lead);
+    document_add(document, DOCUMENT_COMMAND, from, NULL, &lines);
     results_text_release(&command);
 }
 

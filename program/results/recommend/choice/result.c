@@ -96,14 +96,14 @@ static int judge_condition(struct study *study, uint32_t condition)
     return code;
 }
 
-int study_judge(struct study *study)
+static int judge_sweep(struct study *study)
 {
     const struct survey *survey = study->survey;
     int code = SQLITE_OK;
 
     results_judgement_release(&study->result);
-    study->is_judged = survey->is_sweep && !survey->is_selection && !survey->is_sensitivity &&
-                       !survey->has_earlier_rule && study->objective == NULL;
+    study->is_judged = survey->is_sweep && !survey->is_sensitivity && !survey->has_earlier_rule &&
+                       study->objective == NULL;
     if (!study->is_judged) {
         return SQLITE_OK;
     }
@@ -118,6 +118,18 @@ int study_judge(struct study *study)
     }
     for (uint32_t c = 0; code == SQLITE_OK && c < survey->n_conditions; c++) {
         code = judge_condition(study, c);
+    }
+    return code;
+}
+
+int study_judge(struct study *study)
+{
+    const int code = judge_sweep(study);
+
+    // A selection says nothing of the whole sweep, but recommends no failing row either.
+    if (study->survey->is_selection) {
+        results_judgement_release(&study->result);
+        study->is_judged = false;
     }
     return code;
 }
