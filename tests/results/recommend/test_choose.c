@@ -60,6 +60,20 @@ static void no_row_is_clearly_worse_than_a_rejected_current_one(void **state)
     }
 }
 
+static void one_wrong_run_counts_only_with_a_safe_sink(void **state)
+{
+    struct table t = {0};
+
+    (void)state;
+    add(&t, 0, 0, 1);
+    add(&t, 0, 0, 2);
+    t.cells[0][1].wrong = t.cells[0][1].silent = 1;
+    assert_u64(decide(&t), 0);
+    t.rows[0].has_safe_sink = true;
+    assert_u64(decide(&t), 1);
+    assert_int_equal(t.rows[0].step, CHOICE_RARE_WRONG_OUTPUT);
+}
+
 static void duplicates_of_a_sound_job_do_not_become_silent(void **state)
 {
     struct table t = {0};
@@ -228,6 +242,7 @@ int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_row_is_clearly_worse_than_a_rejected_current_one),
+        cmocka_unit_test(one_wrong_run_counts_only_with_a_safe_sink),
         cmocka_unit_test(duplicates_of_a_sound_job_do_not_become_silent),
         cmocka_unit_test(one_failure_type_vetoes_nothing),
         cmocka_unit_test(a_slower_job_is_ruled_out),

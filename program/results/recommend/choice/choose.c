@@ -176,8 +176,8 @@ static void keep_least(const struct table *table, enum measure measure, double f
     }
 }
 
-// No saving justifies the first wrong output of a job. A single run does not count, because it can
-// come from a risk that every row has.
+// No saving justifies the first wrong output of a job. Unless the sink is safe, a single run does
+// not count, because it can come from a risk that every row has.
 static void prefer_sound(const struct table *table)
 {
     const struct choice_row *least = find_least(table, SILENT);
@@ -187,7 +187,7 @@ static void prefer_sound(const struct table *table)
     }
     for (struct choice_row *row = table->rows; row < table->end; row++) {
         for (uint32_t i = 0; is_left(row) && i < table->n_cells; i++) {
-            if (row->cells[i].silent >= 2) {
+            if (row->cells[i].silent >= (row->has_safe_sink ? 1u : 2u)) {
                 row->step = CHOICE_RARE_WRONG_OUTPUT;
                 row->cell = i;
             }

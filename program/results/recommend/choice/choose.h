@@ -50,6 +50,7 @@ struct choice_row {
     double slowdown; // of the run without a failure, as a share of that of the current row
     double cost;     // positive; the caller decides what it measures
     bool is_candidate;
+    bool has_safe_sink; // it cannot duplicate rows, so that no wrong output is common to all rows
 
     // The result. A row that is no candidate keeps what the caller has set.
     enum choice_step step;
