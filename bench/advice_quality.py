@@ -141,7 +141,8 @@ def find_excess(written: Figures, new: Figures, least_wrong: float) -> float:
 def follow_into_ci(program: Program, job: Job) -> Iterator[str]:
     """Follows the screen of each choice, and yields the commands of a CI that do not pass."""
     storage = next(uri for name, uri in STORAGES.items() if f'profile: {name}' in job.body)
-    for number, words in enumerate([[], ['--accept', 'SINK-TWICE']]):
+    choices: list[list[str]] = [[], ['--accept', 'SINK-TWICE']]
+    for number, words in enumerate(choices):
         project = Program(program.path, program.folder / f'choice-{number}')
         project.folder.mkdir()
         (project.folder / 'job.yaml').write_text(job.body + 'config-file: config.yaml\n')

@@ -36,7 +36,7 @@ static void an_answer(void **state)
     assert_code(&p, 0);
     assert_text(p.err, "");
     assert_has(p.out, "Recommended\n             min-pause=1min, flush-interval=1s\n");
-    assert_has(p.out, "--vary 'min-pause=1 min'");
+    assert_has(p.out, "--set 'min-pause=1 min'");
     assert_has(p.out, "At least 72 runs");
     support_program_release(&p);
 }

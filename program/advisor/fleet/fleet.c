@@ -29,7 +29,7 @@ static bool shares_options(const struct campaign_fleet *fleet, const struct flee
            job->decision->kind == fleet->shared;
 }
 
-// Of equally common kinds, that with the most fixes.
+// Of equally common kinds, that with the fewest fixes: an overlooked exception then does no harm.
 static enum fleet_kind find_common_kind(const struct campaign_fleet *fleet)
 {
     uint32_t counts[FLEET_KINDS] = {0};
@@ -40,7 +40,7 @@ static enum fleet_kind find_common_kind(const struct campaign_fleet *fleet)
         }
     }
     for (enum fleet_kind kind = 0; kind < FLEET_KINDS; kind++) {
-        common = counts[kind] > counts[common] ? kind : common;
+        common = counts[kind] > 0 && counts[kind] >= counts[common] ? kind : common;
     }
     return common;
 }

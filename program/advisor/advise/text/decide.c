@@ -135,17 +135,20 @@ static void describe_comments(const struct advice *advice, struct results_text *
     }
 }
 
-// `check` and `sweep` judge the runs with the scenario's own faults. A crash stands for them if
-// they are no type of their own.
+// `check` and `sweep` judge the runs with the scenario's own faults. If those are no type of their
+// own, they are a crash, whose outcome at their time is known only if most crashes have it.
 static bool needs_allowance(const struct advice *advice, enum model_outcome outcome)
 {
     const struct scenario *scenario = &advice->job.scenario;
-    const enum scenario_failure_type own = advice_has_type(advice, SCENARIO_FAILURE_SCENARIO)
-                                               ? SCENARIO_FAILURE_SCENARIO
-                                               : SCENARIO_FAILURE_KILLED;
+    const bool has_type = advice_has_type(advice, SCENARIO_FAILURE_SCENARIO);
+    const struct results_outcomes *own =
+        &advice->effects[has_type ? SCENARIO_FAILURE_SCENARIO : SCENARIO_FAILURE_KILLED]
+             .recommended.outcomes;
 
     return scenario->config.n_faults > 0 && advice->job.fleet.simulate == NULL &&
-           advice->effects[own].recommended.outcomes.counts[outcome] > 0 &&
+           own->counts[outcome] > 0 &&
+           (has_type || 2 * (own->counts[MODEL_OUTCOME_FAILED] + own->counts[MODEL_OUTCOME_HUNG]) >
+                            own->runs) &&
            (scenario->allowed_outcomes >> outcome & 1) == 0 &&
            (advice->job.input.overrides == NULL || advice->job.input.overrides->text == NULL);
 }
