@@ -250,7 +250,10 @@ static uint32_t count_scripts(const struct config *config)
 static uint32_t keep_scripts(struct scenario_loader *loader, const struct config *replaced,
                              struct layer *layers, uint32_t n_given)
 {
-    for (uint32_t i = 0; replaced != NULL && i < n_given; i++) {
+    if (replaced == NULL) {
+        return n_given;
+    }
+    for (uint32_t i = 0; i < n_given; i++) {
         if (config_has_sql_job(layers[i].file.name, layers[i].file.text)) {
             return n_given;
         }
