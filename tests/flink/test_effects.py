@@ -107,7 +107,7 @@ class WrongOutput(Case):
         self.assertEqual([each['with_lines']['wrong_output'] for each in advice['deaths']], [0] * 7)
         applied = [f'config.{line["key"]}={line["value"]}' for line in advice['lines']]
         self.assertEqual(result('advise', SOURCE, sets=applied)['lines'], [])
-        self.assertIn('with enableCompact', prose('advise', SINK, '--no-tune'))
+        self.assertIn('Call enableCompact', prose('advise', SINK, '--no-tune'))
 
     def test_lint_warns_where_it_recommends_recovery(self):
         config = self.write('config.yaml', CLUSTER.replace('true', 'false'))

@@ -178,6 +178,9 @@ class Store:
                  for name, one in self.whole.items() if changes.get(name, b'') is not None]
         mine = [line for one in files
                 for line in (dump(one) if one.name in changes else self.lines[one.name])]
+        if files and files[-1].fenced and not files[-1].size:  # it awaits its first write
+            mine = [line for line in mine
+                    if (line['kind'], line['file']) != ('damage', files[-1].name)]
         self.equal(what, 'the dump', dumped, mine)
         for line in readings:
             self.equal(what, 'the reading', [line], [read(files, line['profile'], self.fencing)])

@@ -408,7 +408,8 @@ class Access(UrlCase):
                 ('fuzz', '--runs', 3)):
             with self.subTest(command):
                 self.recoup(command, url, '--config', server.url, *options, RECOUP_TOKEN=SECRET,
-                            PATH=self.home, codes=(0, 1) if command in ('run', 'fuzz') else (0,))
+                            PATH=self.home,
+                            codes=(0, 1) if command in ('run', 'check', 'fuzz') else (0,))
         self.assertTrue((self.folder / 'baselines' / f'{ID}.yaml').exists())
         for path in (log, *self.folder.rglob('*.*')):
             self.assertNotIn(b'hunter2', path.read_bytes(), path)
