@@ -155,11 +155,13 @@ class Fleet(unittest.TestCase):
 
     def test_only_changed_jobs_are_simulated_again(self):
         self.write('flink.yaml', CONFIG % 'false')
+        names = sorted(os.listdir(self.path('jobs')))
+        # Without a clear majority, the changes below would change the shared options.
+        shutil.copy(self.path('jobs', names[0]), self.path('jobs', 'same'))
         first = self.answer()
         self.ask('jobs.db', 'CREATE TABLE computed(name)')
         self.ask('jobs.db', 'CREATE TRIGGER log AFTER INSERT ON fleet_runs'
                             ' BEGIN INSERT INTO computed VALUES(new.name); END')
-        names = sorted(os.listdir(self.path('jobs')))
         os.utime(self.path('jobs', names[0]))
         self.assertEqual(self.answer(), first)
         shutil.copy(self.path('jobs', names[2]), self.path('jobs', names[1]))
