@@ -48,15 +48,6 @@ bool advice_offers_duplicates(const struct advice *advice)
     return !advice_rows_agree(advice, advice->with_duplicates, advice->chosen);
 }
 
-struct choice_shares advice_row_shares(const struct advice *advice, enum advice_row_id id)
-{
-    struct choice_cell cells[SCENARIO_FAILURE_COUNT];
-
-    memcpy(cells, advice->rows[id].cells, sizeof(cells));
-    cells[SCENARIO_FAILURE_NONE] = (struct choice_cell){0};
-    return choice_mean(cells, SCENARIO_FAILURE_COUNT);
-}
-
 bool advice_asks_to_decide(const struct advice *advice)
 {
     return advice->asks_to_decide;

@@ -204,8 +204,6 @@ bool advice_offers_duplicates(const struct advice *advice);
 // Whether the answer is "Decide": the owner must choose between the rows `chosen` and
 // `with_duplicates`, because the second one fails far less often.
 bool advice_asks_to_decide(const struct advice *advice);
-// A row's shares of runs as means over the failure types, whatever the user accepts.
-struct choice_shares advice_row_shares(const struct advice *advice, enum advice_row_id id);
 // The status of the answer. It describes the row `chosen`, even if the owner must decide.
 enum tradeoff_status advice_status(const struct advice *advice);
 // Whether the screen shows a row without --verbose.
