@@ -68,14 +68,13 @@ static void fill_choices(const struct advice *advice, bool accepts_duplicates,
             lost_ns += advice_has_type(advice, type) ? wasted_ns_of(advice, row, type) : 0;
         }
         advice_count_for_choice(advice, &row->trials, accepts_duplicates, choices->cells[id]);
-        choices->rows[id] = (struct choice_row){
-            .cells = choices->cells[id],
-            .slowdown = row->slowdown,
-            .cost = lost_ns,
-            .is_candidate = row->is_measured && row->step != CHOICE_HARMFUL_TUNING,
-            .has_safe_sink = !hazard_can_duplicate(&advice->job.context.job),
-            .step = row->step,
-            .cell = row->failure};
+        choices->rows[id] = (struct choice_row){.cells = choices->cells[id],
+                                                .slowdown = row->slowdown,
+                                                .cost = lost_ns,
+                                                .is_candidate = row->is_measured &&
+                                                                row->step != CHOICE_HARMFUL_TUNING,
+                                                .step = row->step,
+                                                .cell = row->failure};
     }
 }
 

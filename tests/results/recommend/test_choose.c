@@ -60,16 +60,17 @@ static void no_row_is_clearly_worse_than_a_rejected_current_one(void **state)
     }
 }
 
-static void one_wrong_run_counts_only_with_a_safe_sink(void **state)
+static void one_wrong_run_counts_unless_the_sink_has_caused_it(void **state)
 {
     struct table t = {0};
 
     (void)state;
     add(&t, 0, 0, 1);
     add(&t, 0, 0, 2);
-    t.cells[0][1].wrong = t.cells[0][1].silent = 1;
+    choice_count(&t.cells[0][1], MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, true, false,
+                 false);
     assert_u64(decide(&t), 0);
-    t.rows[0].has_safe_sink = true;
+    choice_count(&t.cells[0][2], MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_TWICE, true, false, false);
     assert_u64(decide(&t), 1);
     assert_int_equal(t.rows[0].step, CHOICE_RARE_WRONG_OUTPUT);
 }
@@ -185,12 +186,12 @@ static void accepted_duplicates_do_not_excuse_missing_rows(void **state)
     struct choice_cell cell = {0};
 
     (void)state;
-    choice_count(&cell, MODEL_OUTCOME_WRONG_OUTPUT, true, false, true);
+    choice_count(&cell, MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, true, false, true);
     assert_u64(cell.bad, 0);
-    choice_count(&cell, MODEL_OUTCOME_WRONG_OUTPUT, true, true, true);
+    choice_count(&cell, MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, true, true, true);
     assert_u64(cell.wrong, 1);
     // A failed run that has left rows is both, but one bad run.
-    choice_count(&cell, MODEL_OUTCOME_FAILED, true, false, false);
+    choice_count(&cell, MODEL_OUTCOME_FAILED, MODEL_ROOT_SINK_TWICE, true, false, false);
     assert_u64(cell.failed, 1);
     assert_u64(cell.wrong, 2);
     assert_u64(cell.silent, 1);
@@ -242,7 +243,7 @@ int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_row_is_clearly_worse_than_a_rejected_current_one),
-        cmocka_unit_test(one_wrong_run_counts_only_with_a_safe_sink),
+        cmocka_unit_test(one_wrong_run_counts_unless_the_sink_has_caused_it),
         cmocka_unit_test(duplicates_of_a_sound_job_do_not_become_silent),
         cmocka_unit_test(one_failure_type_vetoes_nothing),
         cmocka_unit_test(a_slower_job_is_ruled_out),

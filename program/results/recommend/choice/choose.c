@@ -14,8 +14,8 @@
 // The cells share their seeds, so their mean varies more than that of independent ones.
 #define CLOSE_ERRORS 3
 
-void choice_count(struct choice_cell *cell, enum model_outcome outcome, bool has_wrong_output,
-                  bool lacks_rows, bool accepts_duplicates)
+void choice_count(struct choice_cell *cell, enum model_outcome outcome, enum model_root_cause cause,
+                  bool has_wrong_output, bool lacks_rows, bool accepts_duplicates)
 {
     const bool has_failed = outcome == MODEL_OUTCOME_FAILED || outcome == MODEL_OUTCOME_HUNG;
     const bool is_wrong = has_wrong_output && (lacks_rows || !accepts_duplicates);
@@ -24,6 +24,7 @@ void choice_count(struct choice_cell *cell, enum model_outcome outcome, bool has
     cell->failed += has_failed;
     cell->wrong += is_wrong;
     cell->silent += is_wrong && !has_failed;
+    cell->other += is_wrong && !has_failed && (lacks_rows || cause != MODEL_ROOT_SINK_TWICE);
     cell->bad += has_failed || is_wrong;
 }
 
@@ -176,8 +177,8 @@ static void keep_least(const struct table *table, enum measure measure, double f
     }
 }
 
-// No saving justifies the first wrong output of a job. Unless the sink is safe, a single run does
-// not count, because it can come from a risk that every row has.
+// No saving justifies the first wrong output of a job. A single run with the duplicates of a sink
+// does not count, because every row has that risk.
 static void prefer_sound(const struct table *table)
 {
     const struct choice_row *least = find_least(table, SILENT);
@@ -187,7 +188,7 @@ static void prefer_sound(const struct table *table)
     }
     for (struct choice_row *row = table->rows; row < table->end; row++) {
         for (uint32_t i = 0; is_left(row) && i < table->n_cells; i++) {
-            if (row->cells[i].silent >= (row->has_safe_sink ? 1u : 2u)) {
+            if (row->cells[i].silent >= 2 || row->cells[i].other > 0) {
                 row->step = CHOICE_RARE_WRONG_OUTPUT;
                 row->cell = i;
             }

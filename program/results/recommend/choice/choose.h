@@ -18,6 +18,7 @@ struct choice_cell {
     uint32_t failed; // or hung
     uint32_t wrong;  // output, which includes what a failed run has left
     uint32_t silent; // those of them that have finished, so that nothing alerts the owner
+    uint32_t other;  // those silent ones that are not the duplicates of a sink
     uint32_t bad;    // failed or wrong
 };
 
@@ -50,7 +51,6 @@ struct choice_row {
     double slowdown; // of the run without a failure, as a share of that of the current row
     double cost;     // positive; the caller decides what it measures
     bool is_candidate;
-    bool has_safe_sink; // it cannot duplicate rows, so that no wrong output is common to all rows
 
     // The result. A row that is no candidate keeps what the caller has set.
     enum choice_step step;
@@ -58,8 +58,8 @@ struct choice_row {
 };
 
 // Counts a run. Wrong output that lacks no rows does not count if the user accepts duplicates.
-void choice_count(struct choice_cell *cell, enum model_outcome outcome, bool has_wrong_output,
-                  bool lacks_rows, bool accepts_duplicates);
+void choice_count(struct choice_cell *cell, enum model_outcome outcome, enum model_root_cause cause,
+                  bool has_wrong_output, bool lacks_rows, bool accepts_duplicates);
 // The share of a cell's runs that a count of it makes up; 0 without runs.
 double choice_share(const struct choice_cell *cell, uint32_t count);
 // The shares of a row's cells; 0 without runs.

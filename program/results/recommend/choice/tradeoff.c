@@ -20,7 +20,8 @@
 static void count_run(struct choice_cell *cell, const struct survey_run *run,
                       bool accepts_duplicates)
 {
-    choice_count(cell, run->outcome, run->has_wrong_output, run->lacks_rows, accepts_duplicates);
+    choice_count(cell, run->outcome, run->cause, run->has_wrong_output, run->lacks_rows,
+                 accepts_duplicates);
 }
 
 // Most starts in a history meet no failure, and would make every risk look small.
