@@ -71,7 +71,7 @@ VOLATILE_TEXT = re.compile(r'(?<=digest)\W+[0-9a-f]{16}|(?<=commit)\W+[0-9a-f]{1
                            r'|\d{4}-\d\d-\d\d[T ]\d\d:\d\d\S*|simulated \d+ runs in all'
                            r'|"(wall|elapsed|cpu)_ns": \d+|^recoup: .* of \d+ runs.*\n', re.M)
 VOLATILE_TABLES = {'execution', 'build', 'info'}
-VOLATILE_COLUMNS = {'id', 'run_id', 'source_digest', 'resume_command'}
+VOLATILE_COLUMNS = {'id', 'run_id', 'source_digest', 'resume_command', 'modified_ns'}
 
 
 class Case(NamedTuple):
