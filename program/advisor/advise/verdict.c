@@ -11,12 +11,7 @@ static void tally_trial(const struct advise_trial *trial, struct results_tally *
     const struct advise_runs *runs = advise_trial_runs(trial, 0);
 
     for (const struct results_observation *run = runs->runs; run < runs->runs + runs->n; run++) {
-        results_tally_add(tally,
-                          (struct results_tallied_run){.seed = run->seed,
-                                                       .outcome = run->outcome,
-                                                       .cause = run->cause,
-                                                       .has_wrong_output = run->has_wrong_output,
-                                                       .lacks_rows = run->lacks_rows});
+        results_tally_add(tally, run);
     }
 }
 

@@ -22,7 +22,7 @@ struct curve {
     uint32_t axis;
     enum survey_metric metric;
     uint32_t n_series;
-    struct survey_estimate *estimates; // [series * n_values + value]
+    struct results_spread *estimates; // [series * n_values + value]
     uint32_t *selected;
     struct results_scale y;
     struct results_scale x; // for an axis with many values
@@ -40,7 +40,7 @@ void figure_line_range(const struct survey *survey, const struct figure_cell *li
     *low = (double)INFINITY;
     *high = -(double)INFINITY;
     for (cell.group = 0; cell.group < survey->axes[cell.axis].n_groups; cell.group++) {
-        struct survey_estimate e;
+        struct results_spread e;
 
         figure_average(survey, &cell, metric, points, &e);
         if (e.n > 0) {
@@ -143,7 +143,7 @@ static bool estimate_all(struct curve *c)
     c->estimates = util_calloc((size_t)c->n_series * axis->n_groups + 1, sizeof(*c->estimates));
     c->selected = util_malloc(((size_t)c->survey->n_points + 1) * sizeof(*c->selected));
     for (uint32_t i = 0; i < c->n_series * axis->n_groups; i++) {
-        struct survey_estimate *e = &c->estimates[i];
+        struct results_spread *e = &c->estimates[i];
         struct figure_cell cell = c->lines->cells[i / axis->n_groups];
 
         cell.group = i % axis->n_groups;
@@ -151,8 +151,8 @@ static bool estimate_all(struct curve *c)
         if (e->n > 0) {
             bool below = e->mean < 0;
 
-            high = fmax(high, isfinite(e->high) ? e->high : e->mean);
-            low = fmin(low, isfinite(e->low) && below ? e->low : e->mean);
+            high = fmax(high, isfinite(e->high_95) ? e->high_95 : e->mean);
+            low = fmin(low, isfinite(e->low_95) && below ? e->low_95 : e->mean);
         }
     }
     scale_y(c, low, fmax(high, 0));
@@ -259,7 +259,7 @@ static void explain(const struct curve *c, uint32_t series, uint32_t value,
                     struct results_text *title)
 {
     const struct survey_axis *axis = &c->survey->axes[c->axis];
-    const struct survey_estimate *e = &c->estimates[series * axis->n_groups + value];
+    const struct results_spread *e = &c->estimates[series * axis->n_groups + value];
     enum results_quantity quantity = survey_metric_fact(c->metric)->quantity;
     char mean[RESULTS_UNITS_SIZE];
     char low[RESULTS_UNITS_SIZE];
@@ -269,10 +269,10 @@ static void explain(const struct curve *c, uint32_t series, uint32_t value,
     results_text_add(title, has_legend(c) ? ", " : "");
     figure_name_line(c->lines, series, title);
     results_text_format(title, ": %s", results_quantity(mean, quantity, e->mean));
-    if (isfinite(e->low)) {
+    if (isfinite(e->low_95)) {
         results_text_format(title, " (95%% CI %s to %s)",
                             results_quantity(low, quantity, survey_shown_low(e)),
-                            results_quantity(high, quantity, e->high));
+                            results_quantity(high, quantity, e->high_95));
     }
 }
 
@@ -291,7 +291,7 @@ static void draw_series(struct curve *c, uint32_t series)
     uint32_t n = 0;
 
     for (uint32_t v = 0; v < axis->n_groups; v++) {
-        const struct survey_estimate *e = &c->estimates[series * axis->n_groups + v];
+        const struct results_spread *e = &c->estimates[series * axis->n_groups + v];
 
         if (e->n > 0) {
             x[n] = place_x(c, v) + shift(c, series);
@@ -302,7 +302,7 @@ static void draw_series(struct curve *c, uint32_t series)
         drawing_path(c->drawing, drawing_class(class, series, "line"), x, y, n);
     }
     for (uint32_t v = 0; v < axis->n_groups; v++) {
-        const struct survey_estimate *e = &c->estimates[series * axis->n_groups + v];
+        const struct results_spread *e = &c->estimates[series * axis->n_groups + v];
         double at = place_x(c, v) + shift(c, series);
         struct results_text title;
 
@@ -311,10 +311,10 @@ static void draw_series(struct curve *c, uint32_t series)
         }
         results_text_init(&title);
         explain(c, series, v, &title);
-        if (isfinite(e->low)) {
+        if (isfinite(e->low_95)) {
             drawing_interval(c->drawing, drawing_class(class, series, "error"), at,
                              results_scale_place(&c->y, survey_shown_low(e)),
-                             results_scale_place(&c->y, e->high));
+                             results_scale_place(&c->y, e->high_95));
         }
         drawing_marker(c->drawing, series, drawing_class(class, series, "mark"), at,
                        results_scale_place(&c->y, e->mean), 9, results_text_string(&title));

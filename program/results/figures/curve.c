@@ -125,7 +125,7 @@ static void draw_bins(const struct crash_curve *c, uint32_t series)
 {
     double x[BINS_MAX];
     double y[BINS_MAX];
-    struct survey_estimate bins[BINS_MAX];
+    struct results_spread bins[BINS_MAX];
     char class[DRAWING_CLASS_SIZE];
     uint32_t n = 0;
 
@@ -142,7 +142,7 @@ static void draw_bins(const struct crash_curve *c, uint32_t series)
             }
         }
         if (found > 0) {
-            survey_estimate(&bins[n], c->values, found);
+            bins[n] = results_spread_of_means(c->values, NULL, found);
             x[n] = results_scale_place(&c->x, sum / found);
             y[n] = results_scale_place(&c->y, bins[n].mean);
             n++;
@@ -150,10 +150,10 @@ static void draw_bins(const struct crash_curve *c, uint32_t series)
     }
     drawing_path(c->drawing, drawing_class(class, series, "line"), x, y, n);
     for (uint32_t b = 0; b < n; b++) {
-        if (isfinite(bins[b].low)) {
+        if (isfinite(bins[b].low_95)) {
             drawing_interval(c->drawing, drawing_class(class, series, "error"), x[b],
                              results_scale_place(&c->y, survey_shown_low(&bins[b])),
-                             results_scale_place(&c->y, bins[b].high));
+                             results_scale_place(&c->y, bins[b].high_95));
         }
         drawing_marker(c->drawing, series, drawing_class(class, series, "mark"), x[b], y[b], 8,
                        NULL);

@@ -27,15 +27,16 @@ static bool collect(struct differences *d)
 {
     d->rows = util_calloc((size_t)d->survey->n_points + 1, sizeof(*d->rows));
     for (uint32_t i = 0; i < d->survey->n_points; i++) {
-        struct survey_estimate e;
+        struct results_spread e;
 
         if (i == d->least || !figure_is_compared(d->focus, i)) {
             continue;
         }
-        survey_difference(d->survey, i, d->least, SURVEY_LOST_WORK, &e);
+        e = survey_difference(&d->survey->points[i], &d->survey->points[d->least], SURVEY_LOST_WORK,
+                              0);
         if (e.n > 1) {
             d->rows[d->n_all++] = (struct distinct_row){
-                .point = i, .rank = e.mean, .values = {e.mean, e.low, e.high}};
+                .point = i, .rank = e.mean, .values = {e.mean, e.low_95, e.high_95}};
         }
     }
     d->n_all = distinct_merge(d->rows, d->n_all);

@@ -88,7 +88,7 @@ uint32_t figure_select(const struct survey *survey, const struct figure_cell *ce
                        uint32_t *points);
 // Averages the points of a cell. `points` is scratch space for all points' indices.
 void figure_average(const struct survey *survey, const struct figure_cell *cell,
-                    enum survey_metric metric, uint32_t *points, struct survey_estimate *estimate);
+                    enum survey_metric metric, uint32_t *points, struct results_spread *estimate);
 // Appends the labels of a point's marks, or its number if it has none.
 void figure_name_marks(const struct figure_focus *focus, uint32_t point, struct results_text *text);
 // Returns "with fixes" or "without fixes"; NULL if the sweep has none or the point's label says it.

@@ -158,7 +158,7 @@ uint32_t figure_select(const struct survey *survey, const struct figure_cell *ce
 }
 
 void figure_average(const struct survey *survey, const struct figure_cell *cell,
-                    enum survey_metric metric, uint32_t *points, struct survey_estimate *estimate)
+                    enum survey_metric metric, uint32_t *points, struct results_spread *estimate)
 {
     survey_average(survey, points, figure_select(survey, cell, points), metric, estimate);
 }
@@ -176,7 +176,7 @@ bool figure_is_crossed(const struct figure_focus *focus, uint32_t axis, uint32_t
         for (uint32_t group = 0; group < survey->axes[axis].n_groups; group++) {
             struct figure_cell cell = {axis,         group, other, line, focus->anchors[axis],
                                        focus->center};
-            struct survey_estimate e;
+            struct results_spread e;
             figure_average(survey, &cell, SURVEY_LOST_WORK, points, &e);
             n += e.n > 0;
         }

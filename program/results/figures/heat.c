@@ -15,7 +15,7 @@
 #define COLUMNS_MAX 7u // of a wide map whose cells have room for their values
 
 struct heat_cell {
-    struct survey_estimate estimate;
+    struct results_spread estimate;
     bool is_recommended; // one of its points
     bool is_ruled_out;   // all of them
 };
@@ -63,7 +63,7 @@ static bool fill(struct heat *h)
     h->high = -(double)INFINITY;
     for (uint32_t i = 0; i < n_cells; i++) {
         struct figure_cell cell = h->plane;
-        const struct survey_estimate *e = &h->cells[i].estimate;
+        const struct results_spread *e = &h->cells[i].estimate;
 
         cell.group = i % h->across->n_groups;
         cell.other_group = i / h->across->n_groups;
@@ -96,7 +96,7 @@ static bool fits(const struct heat *h, const char *text)
 
 static void draw_cell(const struct heat *h, uint32_t i, double x, double y)
 {
-    const struct survey_estimate *cell = &h->cells[i].estimate;
+    const struct results_spread *cell = &h->cells[i].estimate;
     enum results_quantity quantity = survey_metric_fact(h->metric)->quantity;
     uint32_t shade = shade_of(h, cell->mean);
     char class[16];

@@ -72,7 +72,7 @@ static bool is_flat(const struct figure_focus *focus, enum survey_metric metric)
     double low = (double)INFINITY;
     double high = 0;
     for (uint32_t i = 0; i < focus->survey->n_points; i++) {
-        const struct survey_estimate *e = &focus->survey->points[i].all[metric];
+        const struct results_spread *e = &focus->survey->points[i].all[metric];
         if (figure_is_plotted(focus, i) && e->n > 0) {
             low = fmin(low, e->mean);
             high = fmax(high, e->mean);

@@ -24,7 +24,7 @@ struct plot {
 
 bool pareto_shows(const struct pareto *chart, uint32_t point, enum survey_metric io)
 {
-    const struct survey_estimate *all = chart->survey->points[point].all;
+    const struct results_spread *all = chart->survey->points[point].all;
     return figure_is_plotted(chart->focus, point) && all[io].n > 0 && all[chart->loss].n > 0;
 }
 
@@ -267,7 +267,7 @@ void pareto_draw_panel(const struct pareto *chart, const struct pareto_panel *pa
                         .path_x = memory + 2 * n,
                         .path_y = memory + 4 * n};
     for (uint32_t i = 0; i < chart->survey->n_points; i++) {
-        const struct survey_estimate *all = chart->survey->points[i].all;
+        const struct results_spread *all = chart->survey->points[i].all;
         plot.x[i] = plot.y[i] = (double)NAN;
         if (pareto_shows(chart, i, panel->io)) {
             plot.x[i] = broken_scale_place(&panel->x, all[panel->io].mean);

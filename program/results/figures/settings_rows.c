@@ -42,7 +42,7 @@ double settings_value(const struct settings_cell *cell, enum settings_cost cost)
     if (settings_counts_runs(cost)) {
         return count_runs(&cell->point->outcomes, cost) / fmax(1, cell->point->outcomes.runs);
     }
-    const struct survey_estimate *estimate = &cell->point->all[settings_metric(cost)];
+    const struct results_spread *estimate = &cell->point->all[settings_metric(cost)];
     return estimate->n > 0 ? estimate->mean : (double)NAN;
 }
 

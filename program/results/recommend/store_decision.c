@@ -134,7 +134,7 @@ static int store_tradeoff(const struct tradeoff *t)
     results_statement_init(&s, t->survey->database.connection,
                            "INSERT INTO decision(point_id, least_point_id, verdict, new_seeds,"
                            " status, recommended_point_id) VALUES(?, ?, ?, 0, ?, ?)");
-    RESULTS_EXECUTE(&s, points[t->center].id, points[t->survey->best].id,
+    RESULTS_EXECUTE(&s, points[t->center].id, points[t->survey->least_lost_work].id,
                     t->gap != TRADEOFF_NO_GAP ? tradeoff_gap_name(t->gap) : "chosen",
                     tradeoff_status_name(t->status),
                     results_optional(has_point, has_point ? points[t->recommended].id : 0));

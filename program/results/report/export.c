@@ -156,7 +156,7 @@ int overview_csv(struct survey *survey, struct results_text *text)
 // --- JSON ----------------------------------------------------------------------------------------
 
 static void json_estimate(struct results_json *json, const char *key,
-                          const struct survey_estimate *e)
+                          const struct results_spread *e)
 {
     results_json_key(json, key);
     if (e->n == 0) {
@@ -167,17 +167,17 @@ static void json_estimate(struct results_json *json, const char *key,
     results_json_put_u64(json, "n", e->n);
     results_json_put_i64(json, "mean", llround(e->mean));
     results_json_key(json, "interval_95");
-    if (isfinite(e->low)) {
+    if (isfinite(e->low_95)) {
         results_json_array(json);
-        results_json_i64(json, llround(e->low));
-        results_json_i64(json, llround(e->high));
+        results_json_i64(json, llround(e->low_95));
+        results_json_i64(json, llround(e->high_95));
         results_json_end_array(json);
     } else {
         results_json_null(json);
     }
     results_json_put_i64(json, "p50", llround(e->p50));
     results_json_put_i64(json, "p95", llround(e->p95));
-    results_json_put_i64(json, "max", llround(e->max));
+    results_json_put_i64(json, "max", e->max);
     results_json_end_object(json);
 }
 
@@ -201,21 +201,19 @@ static void json_estimates(const struct survey_point *point, unsigned filter,
     static const char *const names[SURVEY_METRICS] = {"lost_work_ns", "delay_ns",    "makespan_ns",
                                                       "outage_ns",    "log_lag_ns",  "bytes",
                                                       "requests",     "cost_nanousd"};
-    const struct survey_estimate *all = filter == SURVEY_WITH_FAILOVER ? point->hit : point->all;
+    const struct results_spread delay = survey_summarize(point, SURVEY_DELAY, filter);
 
-    json_estimate(json, "effective_delay_ns", &all[SURVEY_DELAY]);
+    json_estimate(json, "effective_delay_ns", &delay);
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
-        struct survey_estimate ended;
+        const struct results_spread ended = survey_summarize(point, m, filter | RESULTS_NOT_HUNG);
 
-        survey_estimate_runs(point, m, filter | SURVEY_NOT_HUNG, &ended);
         json_estimate(json, names[m], &ended);
     }
     results_json_put_object(json, "all_runs");
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
         if (m != SURVEY_DELAY && m != SURVEY_MAKESPAN) {
-            struct survey_estimate with_hung;
+            const struct results_spread with_hung = survey_summarize(point, m, filter);
 
-            survey_estimate_runs(point, m, filter, &with_hung);
             json_estimate(json, names[m], &with_hung);
         }
     }
@@ -227,14 +225,15 @@ static uint32_t best_of(const struct survey *survey, uint32_t c)
 {
     const struct survey_condition *condition = &survey->conditions[c];
 
-    return condition->survey->best != SURVEY_NONE ? condition->points[condition->survey->best]
-                                                  : SURVEY_NONE;
+    return condition->survey->least_lost_work != SURVEY_NONE
+               ? condition->points[condition->survey->least_lost_work]
+               : SURVEY_NONE;
 }
 
 // Without a setting, a condition has no alternatives, and the points are compared with each other.
 static uint32_t best_beside(const struct study *study, uint32_t condition)
 {
-    return study->has_choice ? best_of(study->survey, condition) : study->survey->best;
+    return study->has_choice ? best_of(study->survey, condition) : study->survey->least_lost_work;
 }
 
 static void json_point(const struct study *study, uint32_t index, struct results_json *json)
@@ -242,7 +241,7 @@ static void json_point(const struct study *study, uint32_t index, struct results
     const struct survey *survey = study->survey;
     const struct survey_point *point = &survey->points[index];
     uint32_t best = best_beside(study, point->condition);
-    struct survey_estimate difference;
+    struct results_spread difference;
 
     results_json_object(json);
     results_json_put_u64(json, "number", index + UINT64_C(1));
@@ -262,12 +261,12 @@ static void json_point(const struct study *study, uint32_t index, struct results
     results_json_put_bool(json, "near_front", point->is_near_front);
     json_estimates(point, 0, json);
     if (index != best && best != SURVEY_NONE) {
-        survey_difference_runs(point, &survey->points[best], SURVEY_LOST_WORK, SURVEY_NOT_HUNG,
-                               &difference);
+        difference =
+            survey_difference(point, &survey->points[best], SURVEY_LOST_WORK, RESULTS_NOT_HUNG);
         json_estimate(json, "lost_work_less_best_ns", &difference);
     }
     results_json_put_object(json, "given_failover");
-    json_estimates(point, SURVEY_WITH_FAILOVER, json);
+    json_estimates(point, RESULTS_WITH_FAILOVER, json);
     results_json_end_object(json);
     results_json_end_object(json);
 }

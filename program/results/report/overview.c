@@ -66,7 +66,7 @@ static void find_focus(const struct overview *overview, uint32_t point, struct f
     focus->has_few_conditions = focus->has_alternatives && overview->study.n_with_runs > 1 &&
                                 overview->study.n_with_runs <= FIGURE_CONDITIONS_MAX;
     focus->moment = tradeoff->setup.moment[0] != '\0' ? tradeoff->setup.moment : NULL;
-    focus->least = whole_index(condition, condition->survey->best);
+    focus->least = whole_index(condition, condition->survey->least_lost_work);
     focus->current = whole_index(condition, condition->survey->current);
     focus->fixed = whole_index(condition, condition->survey->fixed);
     focus->contrast = focus->current != SURVEY_NONE && focus->current != focus->center

@@ -25,7 +25,7 @@ struct gathering {
 // --- which runs ----------------------------------------------------------------------------------
 
 // The run of `seed` at a point; NULL.
-static const struct survey_run *run_of(const struct survey_point *point, int64_t seed)
+static const struct results_observation *run_of(const struct survey_point *point, uint64_t seed)
 {
     for (uint32_t i = 0; i < point->n_runs; i++) {
         if (point->runs[i].seed == seed) {
@@ -37,25 +37,25 @@ static const struct survey_run *run_of(const struct survey_point *point, int64_t
 
 // The run in the middle, by lost work, of those with a failover that both points have: of those
 // that lose more at the worst point, where there are any.
-static const struct survey_run *typical(const struct survey_point *worst,
-                                        const struct survey_point *best)
+static const struct results_observation *typical(const struct survey_point *worst,
+                                                 const struct survey_point *best)
 {
     size_t room = (size_t)worst->n_runs + 1;
     double *lost = util_calloc(2 * room, sizeof(*lost)); // those that differ, then the others
     size_t *order = util_calloc(room, sizeof(*order));
     uint32_t *which = util_calloc(2 * room, sizeof(*which));
-    const struct survey_run *found = NULL;
+    const struct results_observation *found = NULL;
     uint32_t n[2] = {0, 0};
 
     for (uint32_t i = 0, j = 0; i < worst->n_runs; i++) {
-        const struct survey_run *run = &worst->runs[i];
-        double here = run->values[SURVEY_LOST_WORK];
+        const struct results_observation *run = &worst->runs[i];
+        double here = (double)run->costs[RESULTS_COST_LOST_WORK];
 
         while (j < best->n_runs && best->runs[j].seed < run->seed) {
             j++;
         }
-        if (run->failovers > 0 && j < best->n_runs && best->runs[j].seed == run->seed) {
-            uint32_t same = here > best->runs[j].values[SURVEY_LOST_WORK] ? 0 : 1;
+        if (run->has_failover && j < best->n_runs && best->runs[j].seed == run->seed) {
+            uint32_t same = here > (double)best->runs[j].costs[RESULTS_COST_LOST_WORK] ? 0 : 1;
 
             lost[same * room + n[same]] = here;
             which[same * room + n[same]++] = i;
@@ -121,8 +121,8 @@ static void keep_result(struct timeline_lane *lane, const struct model_result *r
     }
 }
 
-static bool make_lane(const struct survey *survey, const struct survey_run *run, int64_t end_ns,
-                      struct timeline_lane *lane, struct results_text *why)
+static bool make_lane(const struct survey *survey, const struct results_observation *run,
+                      int64_t end_ns, struct timeline_lane *lane, struct results_text *why)
 {
     struct gathering gathering = {lane, end_ns};
     struct sim_trace observer = {gather, &gathering};
@@ -139,12 +139,12 @@ static bool make_lane(const struct survey *survey, const struct survey_run *run,
     } else if (sqlite3_column_int64(s.statement, 2) > EVENTS_MAX) {
         results_text_add(why, "The run is too long to simulate again for this chart.");
     } else {
-        made = results_rerun(results_column_text(s.statement, 0), (uint64_t)run->seed,
+        made = results_rerun(results_column_text(s.statement, 0), run->seed,
                              results_column_text(s.statement, 1), &observer, &result, why);
     }
     (void)results_statement_release(&s);
     if (made) {
-        lane->seed = (uint64_t)run->seed;
+        lane->seed = run->seed;
         keep_result(lane, &result);
     }
     model_result_release(&result);
@@ -152,8 +152,8 @@ static bool make_lane(const struct survey *survey, const struct survey_run *run,
 }
 
 // When the later of two runs ends. The survey has that time only for a job that finishes.
-static bool read_end(const struct survey *survey, const struct survey_run *a,
-                     const struct survey_run *b, int64_t *end_ns, struct results_text *why)
+static bool read_end(const struct survey *survey, const struct results_observation *a,
+                     const struct results_observation *b, int64_t *end_ns, struct results_text *why)
 {
     struct results_statement s;
 
@@ -175,7 +175,7 @@ bool timeline_make(struct timeline *timeline, const struct figure_focus *focus,
     const struct survey *survey = focus->survey;
     const struct survey_point *worst = &survey->points[focus->contrast];
     const struct survey_point *best = &survey->points[focus->center];
-    const struct survey_run *run;
+    const struct results_observation *run;
 
     memset(timeline, 0, sizeof(*timeline));
     run = typical(worst, best);

@@ -30,7 +30,10 @@ enum results_cost {
 #define X(id, label, name, metric) RESULTS_COST_##id,
     RESULTS_COSTS(X)
 #undef X
-        RESULTS_COST_COUNT
+        RESULTS_COST_COUNT,
+    // Only the report of a database shows the log lag, so summaries and comparisons omit it.
+    RESULTS_COST_LOG_LAG = RESULTS_COST_COUNT,
+    RESULTS_OBSERVED_COSTS
 };
 
 // Printed with every summary that has bad outcomes.

@@ -7,15 +7,7 @@
 
 #include "results/run/bounds.h"
 #include "results/run/diagnosis.h"
-
-struct results_tallied_run {
-    uint64_t seed;
-    enum model_outcome outcome;
-    enum model_root_cause cause; // of a bad outcome
-    bool has_wrong_output;       // also of a failed or hung run
-    bool lacks_rows;
-    bool misses_expect;
-};
+#include "results/run/observation.h"
 
 struct results_tally { // starts zeroed; pointers are borrowed
     // Ends a sentence about these runs, such as "after a node drain". May be NULL.
@@ -50,7 +42,7 @@ struct results_tally { // starts zeroed; pointers are borrowed
 };
 
 // Counts a run.
-void results_tally_add(struct results_tally *tally, struct results_tallied_run run);
+void results_tally_add(struct results_tally *tally, const struct results_observation *run);
 // Counts a recorded run. NULL stands for one without a result.
 void results_tally_add_record(struct results_tally *tally, const struct results_record *record,
                               uint64_t seed);

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <gsl/gsl_sort.h>
+
 #include "results/run/many.h"
 #include "util/allocate.h"
 #include "util/sort.h"
@@ -28,103 +30,127 @@ void results_sample_spread(const struct results_sample *sample, struct results_s
                                       .p99 = results_sample_quantile(sample, 0.99)};
 }
 
-void results_spread_of(const int64_t *values, const uint32_t *positions, size_t n,
-                       struct results_spread *spread)
-{
-    struct results_sample sample;
-    results_sample_init(&sample, values, n);
-
-    sample.positions = positions;
-    results_sample_spread(&sample, spread);
-    results_sample_release(&sample);
-}
-
-bool results_misses_deadline(const struct results_observation *run, int64_t deadline_ns)
-{
-    return deadline_ns > 0 && (!run->has_cost[RESULTS_COST_MAKESPAN] ||
-                               run->costs[RESULTS_COST_MAKESPAN] > deadline_ns);
-}
-
 // Runs without a position are not stratified.
 static const uint32_t *if_stratified(const uint32_t *positions)
 {
-    return positions[0] != 0 ? positions : NULL;
+    return positions != NULL && positions[0] != 0 ? positions : NULL;
+}
+
+struct results_spread results_spread_of_means(double *means, uint32_t *positions, size_t n)
+{
+    struct results_sample sample = {.above = means, .sorted = util_calloc(n + 1, sizeof(double))};
+    struct results_spread spread;
+
+    for (size_t i = 0; i < n; i++) {
+        if (positions != NULL) {
+            positions[sample.n] = positions[i];
+        }
+        if (isfinite(means[i])) {
+            sample.sorted[sample.n] = means[i];
+            means[sample.n++] = means[i];
+        }
+    }
+    gsl_sort(sample.sorted, 1, sample.n);
+    sample.min = llround(floor(sample.sorted[0]));
+    sample.max = sample.n > 0 ? llround(ceil(sample.sorted[sample.n - 1])) : 0;
+    sample.positions = if_stratified(positions);
+    results_sample_spread(&sample, &spread);
+    spread.mean = sample.n > 0 ? spread.mean : 0;
+    free(sample.sorted);
+    return spread;
+}
+
+// --- one set of runs -----------------------------------------------------------------------------
+
+struct results_spread results_summarize_cost(const struct results_observation *runs, size_t n,
+                                             enum results_cost cost, unsigned filter)
+{
+    int64_t *values = util_calloc(n + 1, sizeof(*values));
+    uint32_t *positions = util_calloc(n + 1, sizeof(*positions));
+    struct results_sample sample;
+    struct results_spread spread;
+    size_t known = 0;
+
+    for (size_t i = 0; i < n; i++) {
+        if (results_has_cost(&runs[i], cost, filter)) {
+            values[known] = runs[i].costs[cost];
+            positions[known++] = runs[i].position;
+        }
+    }
+    results_sample_init(&sample, values, known);
+    sample.positions = if_stratified(positions);
+    results_sample_spread(&sample, &spread);
+    results_sample_release(&sample);
+    free(positions);
+    free(values);
+    return spread;
+}
+
+struct results_outcomes results_summarize_outcomes(const struct results_observation *runs, size_t n)
+{
+    struct results_outcomes outcomes = {0};
+
+    for (size_t i = 0; i < n; i++) {
+        results_outcomes_add(&outcomes, runs[i].outcome, runs[i].cause);
+        outcomes.has_early_cut |= runs[i].is_cut_early;
+        outcomes.left_rows += runs[i].has_wrong_output && !results_has_finished(&runs[i]);
+    }
+    return outcomes;
 }
 
 void results_summarize_runs(const struct results_observation *runs, size_t n, int64_t deadline_ns,
                             struct results_summary *summary)
 {
-    int64_t *values = util_calloc(n + 1, sizeof(*values));
-    uint32_t *positions = util_calloc(n + 1, sizeof(*positions));
-
-    memset(summary, 0, sizeof(*summary));
-    summary->deadline_ns = deadline_ns;
+    *summary = (struct results_summary){.outcomes = results_summarize_outcomes(runs, n),
+                                        .deadline_ns = deadline_ns};
     for (size_t i = 0; i < n; i++) {
-        results_outcomes_add(&summary->outcomes, runs[i].outcome, runs[i].cause);
-        summary->outcomes.has_early_cut |= runs[i].is_cut_early;
-        summary->outcomes.left_rows +=
-            runs[i].has_wrong_output && runs[i].outcome != MODEL_OUTCOME_WRONG_OUTPUT;
         summary->deadline_missed += results_misses_deadline(&runs[i], deadline_ns);
     }
-    for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
-        size_t known = 0;
-
-        for (size_t i = 0; i < n; i++) {
-            if (runs[i].has_cost[cost]) {
-                values[known] = runs[i].costs[cost];
-                positions[known++] = runs[i].position;
-            }
-        }
-        results_spread_of(values, if_stratified(positions), known, &summary->costs[cost]);
+    for (enum results_cost cost = 0; cost < RESULTS_COST_COUNT; cost++) {
+        summary->costs[cost] = results_summarize_cost(runs, n, cost, 0);
     }
-    free(positions);
-    free(values);
 }
 
-static void summarize_records(const struct results_record *const *records, size_t n,
-                              int64_t deadline_ns, struct results_summary *summary)
+// Skips the records that are NULL, and leaves the number of the others in `n`.
+static struct results_observation *observe_all(const struct results_record *const *records,
+                                               size_t *n)
 {
-    struct results_observation *runs = util_calloc(n + 1, sizeof(*runs));
+    struct results_observation *runs = util_calloc(*n + 1, sizeof(*runs));
     size_t known = 0;
 
-    memset(summary, 0, sizeof(*summary));
-    for (size_t i = 0; i < n; i++) {
+    for (size_t i = 0; i < *n; i++) {
         if (records[i] != NULL) {
             runs[known++] = results_observe(records[i], i);
         }
     }
-    results_summarize_runs(runs, known, deadline_ns, summary);
-
-    free(runs);
+    *n = known;
+    return runs;
 }
 
 void results_summarize(const struct results_record *const *records, size_t n,
                        struct results_summary *summary)
 {
-    summarize_records(records, n, 0, summary);
-}
+    struct results_observation *runs = observe_all(records, &n);
 
-static void summarize_hit_delay(const struct results_many *many, struct results_spread *spread)
-{
-    int64_t *delays_ns = util_calloc((size_t)many->n + 1, sizeof(*delays_ns));
-    size_t n = 0;
-
-    for (uint32_t i = 0; many->scenario->config.history.is_random && i < many->n; i++) {
-        const struct results_record *record = many->records[i];
-
-        n += record != NULL && record->facts.values[RESULTS_COLUMN_history_failures].value > 0 &&
-             results_record_cost(record, RESULTS_COST_EFFECTIVE_DELAY, &delays_ns[n]);
-    }
-    results_spread_of(delays_ns, NULL, n, spread);
-    free(delays_ns);
+    results_summarize_runs(runs, n, 0, summary);
+    free(runs);
 }
 
 void results_many_summarize(const struct results_many *many, struct results_many_summary *summary)
 {
+    size_t n = many->n;
+    struct results_observation *runs = observe_all(many->records, &n);
+
     results_many_count(many, summary);
-    summarize_records(many->records, many->n, many->deadline_ns, &summary->overall);
-    summarize_hit_delay(many, &summary->hit_delay);
+    results_summarize_runs(runs, n, many->deadline_ns, &summary->overall);
+    if (many->scenario->config.history.is_random) {
+        summary->hit_delay =
+            results_summarize_cost(runs, n, RESULTS_COST_EFFECTIVE_DELAY, RESULTS_HIT);
+    }
+    free(runs);
 }
+
+// --- two sets of values --------------------------------------------------------------------------
 
 bool results_is_clear(double difference, struct results_interval interval, double baseline_mean)
 {
@@ -132,29 +158,64 @@ bool results_is_clear(double difference, struct results_interval interval, doubl
            fabs(difference) >= RESULTS_CLEAR_SHARE * fabs(baseline_mean);
 }
 
+static struct results_spread spread_of_pairs(const int64_t *baseline, const int64_t *candidate,
+                                             const uint32_t *positions, size_t n,
+                                             enum results_method method)
+{
+    struct results_sample differences;
+    struct results_spread spread;
+
+    results_differences_init(&differences, candidate, baseline, n);
+    differences.positions = positions;
+    differences.method = method;
+    results_sample_spread(&differences, &spread);
+    results_sample_release(&differences);
+    return spread;
+}
+
 void results_difference_of(const int64_t *baseline, const int64_t *candidate,
                            const uint32_t *positions, size_t n, enum results_method method,
                            struct results_difference *difference)
 {
-    struct results_sample differences;
-    struct results_spread base;
-    struct results_spread change;
-    results_differences_init(&differences, candidate, baseline, n);
-    results_spread_of(baseline, NULL, n, &base);
+    const struct results_spread change = spread_of_pairs(baseline, candidate, positions, n, method);
+    struct results_sample before;
+    struct results_moments base;
 
-    differences.positions = positions;
-    differences.method = method;
-    results_sample_spread(&differences, &change);
+    results_sample_init(&before, baseline, n);
+    results_sample_moments(&before, &base);
+    results_sample_release(&before);
     *difference = (struct results_difference){.n = n,
                                               .baseline_mean = base.mean,
                                               .mean = change.mean,
                                               .sd = change.sd,
-                                              .median = change.p50,
                                               .interval = {change.low_95, change.high_95},
                                               .any = change.min != 0 || change.max != 0};
     difference->percent = results_change_of_pairs(baseline, candidate, positions, n);
     difference->clear = results_is_clear(change.mean, difference->interval, base.mean);
-    results_sample_release(&differences);
+}
+
+void results_difference_of_samples(const int64_t *baseline, size_t n_baseline,
+                                   const int64_t *candidate, size_t n_candidate,
+                                   struct results_difference *difference)
+{
+    struct results_sample before;
+    struct results_sample after;
+    struct results_moments moments;
+    results_sample_init(&before, baseline, n_baseline);
+    results_sample_init(&after, candidate, n_candidate);
+
+    results_sample_moments(&before, &moments);
+    *difference =
+        (struct results_difference){.n = n_baseline < n_candidate ? n_baseline : n_candidate,
+                                    .baseline_mean = moments.mean,
+                                    .sd = RESULTS_UNKNOWN};
+    results_difference_interval(&after, &before, RESULTS_CONFIDENCE, &difference->mean,
+                                &difference->interval);
+    difference->percent = results_change_of_samples(&before, &after);
+    difference->any = fabs(difference->mean) > 0;
+    difference->clear = results_is_clear(difference->mean, difference->interval, moments.mean);
+    results_sample_release(&before);
+    results_sample_release(&after);
 }
 
 // --- two sets of runs ----------------------------------------------------------------------------
@@ -166,8 +227,8 @@ struct pairing {
     const struct results_observation **runs[SIDES];
     size_t n[SIDES];
     int64_t *values[SIDES]; // of one measure
+    size_t n_values[SIDES];
     uint32_t *positions;
-    enum results_method method;
 };
 
 static bool has_smaller_seed(const void *a, const void *b, const void *context)
@@ -204,63 +265,68 @@ static void pair_by_seed(struct pairing *p)
     }
 }
 
-void results_difference_of_samples(const int64_t *baseline, size_t n_baseline,
-                                   const int64_t *candidate, size_t n_candidate,
-                                   struct results_difference *difference)
+static struct pairing pair(const struct results_observation *baseline, size_t n_baseline,
+                           const struct results_observation *candidate, size_t n_candidate)
 {
-    struct results_sample before;
-    struct results_sample after;
-    struct results_moments moments;
-    results_sample_init(&before, baseline, n_baseline);
-    results_sample_init(&after, candidate, n_candidate);
-
-    results_sample_moments(&before, &moments);
-    *difference =
-        (struct results_difference){.n = n_baseline < n_candidate ? n_baseline : n_candidate,
-                                    .baseline_mean = moments.mean,
-                                    .sd = RESULTS_UNKNOWN};
-    results_difference_interval(&after, &before, RESULTS_CONFIDENCE, &difference->mean,
-                                &difference->interval);
-    difference->percent = results_change_of_samples(&before, &after);
-    difference->any = fabs(difference->mean) > 0;
-    difference->clear = results_is_clear(difference->mean, difference->interval, moments.mean);
-    results_sample_release(&before);
-    results_sample_release(&after);
-}
-
-// Compares the first n[side] values.
-static void compare_values(const struct pairing *p, const size_t n[SIDES],
-                           enum results_method method, struct results_difference *difference)
-{
-    if (!p->is_paired) {
-        results_difference_of_samples(p->values[BASELINE], n[BASELINE], p->values[CANDIDATE],
-                                      n[CANDIDATE], difference);
-    } else {
-        results_difference_of(p->values[BASELINE], p->values[CANDIDATE],
-                              if_stratified(p->positions), n[BASELINE], method, difference);
-    }
-}
-
-static void compare_cost(const struct pairing *p, uint32_t cost,
-                         struct results_difference *difference)
-{
-    size_t n[SIDES] = {0, 0};
+    const struct results_observation *const sets[SIDES] = {baseline, candidate};
+    const size_t room = (n_baseline > n_candidate ? n_baseline : n_candidate) + 1;
+    struct pairing p = {.n = {n_baseline, n_candidate},
+                        .positions = util_calloc(room, sizeof(*p.positions))};
 
     for (int side = 0; side < SIDES; side++) {
+        p.runs[side] = util_calloc(room, sizeof(const struct results_observation *));
+        p.values[side] = util_calloc(room, sizeof(*p.values[side]));
+        for (size_t i = 0; i < p.n[side]; i++) {
+            p.runs[side][i] = &sets[side][i];
+        }
+    }
+    pair_by_seed(&p);
+    return p;
+}
+
+static void release_pairing(struct pairing *p)
+{
+    for (int side = 0; side < SIDES; side++) {
+        free((void *)p->runs[side]);
+        free(p->values[side]);
+    }
+    free(p->positions);
+}
+
+static struct results_difference compare_values(const struct pairing *p, enum results_method method)
+{
+    struct results_difference difference;
+
+    if (p->is_paired) {
+        results_difference_of(p->values[BASELINE], p->values[CANDIDATE],
+                              if_stratified(p->positions), p->n_values[BASELINE], method,
+                              &difference);
+    } else {
+        results_difference_of_samples(p->values[BASELINE], p->n_values[BASELINE],
+                                      p->values[CANDIDATE], p->n_values[CANDIDATE], &difference);
+    }
+    return difference;
+}
+
+// A pair counts only if both runs have the cost.
+static void take_cost(struct pairing *p, enum results_cost cost, unsigned filter)
+{
+    for (int side = 0; side < SIDES; side++) {
+        p->n_values[side] = 0;
         for (size_t i = 0; i < p->n[side]; i++) {
             const struct results_observation *run = p->runs[side][i];
 
-            if (run->has_cost[cost] && (!p->is_paired || p->runs[1 - side][i]->has_cost[cost])) {
-                p->positions[n[side]] = run->position;
-                p->values[side][n[side]++] = run->costs[cost];
+            if (results_has_cost(run, cost, filter) &&
+                (!p->is_paired || results_has_cost(p->runs[1 - side][i], cost, filter))) {
+                p->positions[p->n_values[side]] = run->position;
+                p->values[side][p->n_values[side]++] = run->costs[cost];
             }
         }
     }
-    compare_values(p, n, p->method, difference);
 }
 
-static void compare_outcomes(const struct pairing *p, enum model_outcome least,
-                             bool counts_leftovers, struct results_shift *shift)
+static void compare_outcomes(struct pairing *p, enum model_outcome least, bool counts_leftovers,
+                             struct results_shift *shift)
 {
     uint32_t counts[SIDES] = {0, 0};
 
@@ -274,13 +340,14 @@ static void compare_outcomes(const struct pairing *p, enum model_outcome least,
             p->positions[i] = run->position;
             counts[side] += is_counted;
         }
+        p->n_values[side] = p->n[side];
     }
     *shift = (struct results_shift){.before = counts[BASELINE],
                                     .after = counts[CANDIDATE],
                                     .n_before = (uint32_t)p->n[BASELINE],
                                     .n_after = (uint32_t)p->n[CANDIDATE]};
     // This interval is only a test against zero, and such a test needs no correction.
-    compare_values(p, p->n, RESULTS_STUDENT, &shift->share);
+    shift->share = compare_values(p, RESULTS_STUDENT);
     for (size_t i = 0; p->is_paired && i < p->n[BASELINE]; i++) {
         shift->added += p->values[CANDIDATE][i] > p->values[BASELINE][i];
         shift->removed += p->values[CANDIDATE][i] < p->values[BASELINE][i];
@@ -288,30 +355,6 @@ static void compare_outcomes(const struct pairing *p, enum model_outcome least,
     if (!p->is_paired && shift->share.any) {
         *(shift->share.mean > 0 ? &shift->added : &shift->removed) =
             (uint32_t)llround(fabs(shift->share.mean) * (double)shift->share.n);
-    }
-}
-
-static void compare_pairing(struct pairing *p, unsigned parts,
-                            struct results_comparison *comparison)
-{
-    _Static_assert(MODEL_OUTCOME_FINISHED < MODEL_OUTCOME_FAILED &&
-                       MODEL_OUTCOME_FAILED < MODEL_OUTCOME_HUNG &&
-                       MODEL_OUTCOME_HUNG < MODEL_OUTCOME_WRONG_OUTPUT,
-                   "outcomes are ordered by severity");
-    pair_by_seed(p);
-    comparison->is_paired = p->is_paired;
-    comparison->pairs = (uint32_t)p->n[p->n[BASELINE] < p->n[CANDIDATE] ? BASELINE : CANDIDATE];
-    if ((parts & RESULTS_COMPARE_OUTCOMES) != 0) {
-        compare_outcomes(p, MODEL_OUTCOME_FAILED, false, &comparison->bad);
-        compare_outcomes(p, MODEL_OUTCOME_HUNG, false, &comparison->hung);
-        compare_outcomes(p, MODEL_OUTCOME_WRONG_OUTPUT, false, &comparison->wrong);
-        compare_outcomes(p, MODEL_OUTCOME_WRONG_OUTPUT, true, &comparison->any_wrong);
-    }
-
-    for (uint32_t cost = 0; cost < RESULTS_COST_COUNT; cost++) {
-        if ((parts & RESULTS_COMPARE_COST(cost)) != 0) {
-            compare_cost(p, cost, &comparison->costs[cost]);
-        }
     }
 }
 
@@ -328,26 +371,44 @@ void results_compare_runs_with(const struct results_observation *baseline, size_
                                enum results_method method, unsigned parts,
                                struct results_comparison *comparison)
 {
-    const struct results_observation *const sets[SIDES] = {baseline, candidate};
-    size_t room = (n_baseline > n_candidate ? n_baseline : n_candidate) + 1;
-    struct pairing p = {.n = {n_baseline, n_candidate},
-                        .method = method,
-                        .positions = util_calloc(room, sizeof(*p.positions))};
+    _Static_assert(MODEL_OUTCOME_FINISHED < MODEL_OUTCOME_FAILED &&
+                       MODEL_OUTCOME_FAILED < MODEL_OUTCOME_HUNG &&
+                       MODEL_OUTCOME_HUNG < MODEL_OUTCOME_WRONG_OUTPUT,
+                   "outcomes are ordered by severity");
+    struct pairing p = pair(baseline, n_baseline, candidate, n_candidate);
 
-    memset(comparison, 0, sizeof(*comparison));
-    for (int side = 0; side < SIDES; side++) {
-        p.runs[side] = util_calloc(room, sizeof(const struct results_observation *));
-        p.values[side] = util_calloc(room, sizeof(*p.values[side]));
-        for (size_t i = 0; i < p.n[side]; i++) {
-            p.runs[side][i] = &sets[side][i];
+    *comparison = (struct results_comparison){
+        .is_paired = p.is_paired,
+        .pairs = (uint32_t)p.n[p.n[BASELINE] < p.n[CANDIDATE] ? BASELINE : CANDIDATE]};
+    if ((parts & RESULTS_COMPARE_OUTCOMES) != 0) {
+        compare_outcomes(&p, MODEL_OUTCOME_FAILED, false, &comparison->bad);
+        compare_outcomes(&p, MODEL_OUTCOME_HUNG, false, &comparison->hung);
+        compare_outcomes(&p, MODEL_OUTCOME_WRONG_OUTPUT, false, &comparison->wrong);
+        compare_outcomes(&p, MODEL_OUTCOME_WRONG_OUTPUT, true, &comparison->any_wrong);
+    }
+    for (enum results_cost cost = 0; cost < RESULTS_COST_COUNT; cost++) {
+        if ((parts & RESULTS_COMPARE_COST(cost)) != 0) {
+            take_cost(&p, cost, 0);
+            comparison->costs[cost] = compare_values(&p, method);
         }
     }
-    compare_pairing(&p, parts, comparison);
-    for (int side = 0; side < SIDES; side++) {
-        free((void *)p.runs[side]);
-        free(p.values[side]);
-    }
-    free(p.positions);
+    release_pairing(&p);
+}
+
+struct results_spread results_summarize_pairs(const struct results_observation *baseline,
+                                              size_t n_baseline,
+                                              const struct results_observation *candidate,
+                                              size_t n_candidate, enum results_cost cost,
+                                              unsigned filter)
+{
+    struct pairing p = pair(baseline, n_baseline, candidate, n_candidate);
+
+    take_cost(&p, cost, filter);
+    const struct results_spread spread =
+        spread_of_pairs(p.values[BASELINE], p.values[CANDIDATE], if_stratified(p.positions),
+                        p.is_paired ? p.n_values[BASELINE] : 0, RESULTS_SATTERTHWAITE);
+    release_pairing(&p);
+    return spread;
 }
 
 // --- verdicts ------------------------------------------------------------------------------------

@@ -4,39 +4,24 @@
 #ifndef RECOUP_RESULTS_STATISTICS_COMPARE_H
 #define RECOUP_RESULTS_STATISTICS_COMPARE_H
 
-#include "results/run/cost.h"
+#include "results/run/observation.h"
 #include "results/statistics/ratio.h"
 
 // A difference is clear if it is at least this share of the baseline's mean and its 95% confidence
 // interval excludes zero.
 #define RESULTS_CLEAR_SHARE 0.05
 
-// One run, as far as summaries and comparisons need it.
-struct results_observation {
-    uint64_t seed;
-    uint32_t position; // model_crash_position in a stratified set of runs; otherwise 0
-    enum model_outcome outcome;
-    enum model_root_cause cause; // of a bad outcome
-    bool is_cut_early;           // see results_is_cut_early
-    bool has_wrong_output;       // also of a failed or hung run; see model_has_wrong_output
-    bool lacks_rows;             // otherwise wrong output consists of duplicates
-    bool is_hit;                 // by a failure of a history
-    uint32_t damaged;            // the subtasks or splits whose rows are wrong
-    int64_t busy_ns;             // the slot time of all attempts
-    bool has_cost[RESULTS_COST_COUNT];
-    int64_t costs[RESULTS_COST_COUNT];
-};
-
-// Returns the observation of a recorded run. A failed or hung run has no duration and no outage.
-struct results_observation results_observe(const struct results_record *record, uint64_t seed);
-// Whether a run ends late or never. `deadline_ns` may be 0, which no run misses.
-bool results_misses_deadline(const struct results_observation *run, int64_t deadline_ns);
-
 // Describes the distribution of a sample.
 void results_sample_spread(const struct results_sample *sample, struct results_spread *spread);
-// Describes the distribution of n values; n may be 0. `positions` is as in struct results_sample.
-void results_spread_of(const int64_t *values, const uint32_t *positions, size_t n,
-                       struct results_spread *spread);
+// Describes means, which are no integers. Skips NAN, and reorders both arrays. `positions` is as in
+// struct results_sample. The mean of no values is 0.
+struct results_spread results_spread_of_means(double *means, uint32_t *positions, size_t n);
+// Describes one cost in those of n runs that have it and that `filter` selects.
+struct results_spread results_summarize_cost(const struct results_observation *runs, size_t n,
+                                             enum results_cost cost, unsigned filter);
+// Counts the outcomes of n runs.
+struct results_outcomes results_summarize_outcomes(const struct results_observation *runs,
+                                                   size_t n);
 // Summarizes n runs. `deadline_ns` may be 0.
 void results_summarize_runs(const struct results_observation *runs, size_t n, int64_t deadline_ns,
                             struct results_summary *summary);
@@ -54,7 +39,6 @@ struct results_difference {
     size_t n; // pairs of values; the means are NAN without any
     double baseline_mean;
     double mean, sd;
-    double median;                    // of paired differences; otherwise 0
     struct results_interval interval; // 95%; NAN with fewer than two pairs
     struct results_change_percent percent;
     bool any;   // at least one pair differs
@@ -107,6 +91,12 @@ void results_compare_runs_with(const struct results_observation *baseline, size_
                                const struct results_observation *candidate, size_t n_candidate,
                                enum results_method method, unsigned parts,
                                struct results_comparison *comparison);
+// Describes the differences of one cost in those pairs of which `filter` selects both runs.
+struct results_spread results_summarize_pairs(const struct results_observation *baseline,
+                                              size_t n_baseline,
+                                              const struct results_observation *candidate,
+                                              size_t n_candidate, enum results_cost cost,
+                                              unsigned filter);
 
 // A gain in time below this is not worth a change for a job of this duration, however clear it is.
 double results_negligible_ns(double duration_ns);

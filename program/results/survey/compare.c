@@ -2,115 +2,63 @@
 //
 // Compares stored points with each other.
 #include <math.h>
-#include <stdlib.h>
-#include <string.h>
 
-#include "results/statistics/compare.h"
 #include "results/survey/survey.h"
 #include "sim/assert.h"
-#include "util/allocate.h"
 
-static enum results_cost cost_of(enum survey_metric metric)
+static struct results_comparison compare(const struct survey_point *baseline,
+                                         const struct survey_point *candidate,
+                                         enum results_cost cost)
 {
-    static const enum results_cost costs[SURVEY_METRICS] = {
-        [SURVEY_LOST_WORK] = RESULTS_COST_LOST_WORK, [SURVEY_DELAY] = RESULTS_COST_EFFECTIVE_DELAY,
-        [SURVEY_MAKESPAN] = RESULTS_COST_MAKESPAN,   [SURVEY_OUTAGE] = RESULTS_COST_OUTAGE,
-        [SURVEY_BYTES] = RESULTS_COST_BYTES,         [SURVEY_REQUESTS] = RESULTS_COST_REQUESTS,
-        [SURVEY_COST] = RESULTS_COST_PRICE};
-    SIM_ASSERT(metric != SURVEY_LOG_LAG);
-    return costs[metric];
-}
+    struct results_comparison comparison;
 
-static struct results_observation observe(const struct survey_run *run)
-{
-    struct results_observation observation = {
-        .seed = (uint64_t)run->seed, .position = run->position, .outcome = run->outcome};
-    for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
-        if (metric != SURVEY_LOG_LAG && isfinite(run->values[metric])) {
-            observation.has_cost[cost_of(metric)] = true;
-            observation.costs[cost_of(metric)] = llround(run->values[metric]);
-        }
-    }
-    double faultless_ns = run->values[SURVEY_MAKESPAN] - run->values[SURVEY_DELAY];
-    if (isfinite(faultless_ns)) {
-        observation.has_cost[RESULTS_COST_FAULTLESS] = true;
-        observation.costs[RESULTS_COST_FAULTLESS] = llround(faultless_ns);
-    }
-    return observation;
-}
-
-static size_t observe_point(const struct survey_point *point, uint32_t from, uint32_t to,
-                            struct results_observation *runs)
-{
-    size_t n = 0;
-    for (uint32_t i = 0; i < point->n_runs; i++) {
-        if (point->runs[i].replication >= from && point->runs[i].replication < to) {
-            runs[n++] = observe(&point->runs[i]);
-        }
-    }
-    return n;
-}
-
-// A pooled run has only the worst outcome of its members, which would hide the failures of one
-// condition behind those of another. So the outcomes of all members are compared.
-static void compare_member_outcomes(const struct survey_point *const points[2], uint32_t from,
-                                    uint32_t to, struct results_comparison *comparison)
-{
-    struct results_observation *runs =
-        util_calloc((size_t)points[0]->outcomes.runs + points[1]->outcomes.runs + 1, sizeof(*runs));
-    struct results_comparison all;
-    size_t ends[2];
-    for (size_t side = 0, n = 0; side < 2; ends[side++] = n) {
-        for (uint32_t m = 0; m < points[side]->n_members; m++) {
-            const struct survey_point *member = points[side]->members[m];
-            for (uint32_t i = 0; i < member->n_runs; i++) {
-                const struct survey_run *run = &member->runs[i];
-                if (run->replication >= from && run->replication < to) {
-                    runs[n++] = (struct results_observation){
-                        .seed = (uint64_t)m << 32 | run->replication, .outcome = run->outcome};
-                }
-            }
-        }
-    }
-    results_compare_runs(runs, ends[0], runs + ends[0], ends[1] - ends[0], &all);
-    comparison->bad = all.bad;
-    comparison->hung = all.hung;
-    comparison->wrong = all.wrong;
-    free(runs);
-}
-
-static void compare(const struct survey_point *baseline, const struct survey_point *candidate,
-                    uint32_t from, uint32_t to, unsigned parts,
-                    struct results_comparison *comparison)
-{
-    struct results_observation *runs =
-        util_calloc((size_t)baseline->n_runs + candidate->n_runs + 1, sizeof(*runs));
-    size_t n_before = observe_point(baseline, from, to, runs);
-    size_t n_after = observe_point(candidate, from, to, runs + n_before);
-    results_compare_runs_with(runs, n_before, runs + n_before, n_after, RESULTS_SATTERTHWAITE,
-                              parts, comparison);
-    free(runs);
-    if (baseline->n_members > 0 && (parts & RESULTS_COMPARE_OUTCOMES) != 0) {
-        compare_member_outcomes((const struct survey_point *const[]){baseline, candidate}, from, to,
-                                comparison);
-    }
+    results_compare_runs_with(baseline->runs, baseline->n_runs, candidate->runs, candidate->n_runs,
+                              RESULTS_SATTERTHWAITE, RESULTS_COMPARE_COST(cost), &comparison);
+    return comparison;
 }
 
 struct results_difference survey_compare_metric(const struct survey_point *baseline,
                                                 const struct survey_point *candidate,
                                                 enum survey_metric metric)
 {
-    struct results_comparison comparison;
-    compare(baseline, candidate, 0, UINT32_MAX, RESULTS_COMPARE_COST(cost_of(metric)), &comparison);
-    return comparison.costs[cost_of(metric)];
+    const enum results_cost cost = survey_metric_fact(metric)->cost;
+
+    SIM_ASSERT(cost < RESULTS_COST_COUNT);
+    return compare(baseline, candidate, cost).costs[cost];
 }
 
 double survey_slowdown(const struct survey_point *baseline, const struct survey_point *candidate)
 {
-    struct results_comparison comparison;
-    compare(baseline, candidate, 0, UINT32_MAX, RESULTS_COMPARE_COST(RESULTS_COST_FAULTLESS),
-            &comparison);
+    const struct results_comparison comparison =
+        compare(baseline, candidate, RESULTS_COST_FAULTLESS);
+
     return results_slowdown(&comparison);
+}
+
+struct results_spread survey_difference(const struct survey_point *a, const struct survey_point *b,
+                                        enum survey_metric metric, unsigned filter)
+{
+    return results_summarize_pairs(b->runs, b->n_runs, a->runs, a->n_runs,
+                                   survey_metric_fact(metric)->cost, filter);
+}
+
+bool survey_clearly_less(const struct survey *survey, uint32_t a, uint32_t b,
+                         enum survey_metric metric)
+{
+    const struct results_spread *own = &survey->points[a].all[metric];
+    const struct results_spread *other = &survey->points[b].all[metric];
+    struct results_spread d = survey_difference(&survey->points[a], &survey->points[b], metric, 0);
+
+    // Without common seeds, the variances of the two means add up.
+    if (d.n == 0 && !survey->common_seeds && own->n > 0 && other->n > 0) {
+        const double half = hypot(own->high_95 - own->mean, other->high_95 - other->mean);
+
+        d.mean = own->mean - other->mean;
+        d.low_95 = d.mean - half;
+        d.high_95 = d.mean + half;
+    }
+    return d.mean < 0 &&
+           results_is_clear(d.mean, (struct results_interval){d.low_95, d.high_95}, other->mean);
 }
 
 uint32_t survey_count_ended(const struct survey_point *point)

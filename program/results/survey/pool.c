@@ -45,43 +45,87 @@ static uint32_t count_replications(const struct survey_point *point)
     return n;
 }
 
-// Keeps the replications that all members have, with the seeds and the order of the first.
-static void pool_runs(struct survey_point *point, struct survey_run *runs)
+// Returns a table with a row for each replication, which has the run of each member, or NULL. The
+// caller frees it.
+static const struct results_observation **align_members(const struct survey_point *point)
 {
-    const struct survey_point *first = point->members[0];
-    uint32_t n = count_replications(point);
-    struct survey_run *sums = util_calloc(n, sizeof(*sums));
-    uint32_t *counts = util_calloc(n, sizeof(*counts));
+    const struct results_observation **table =
+        util_calloc((size_t)count_replications(point) * point->n_members, sizeof(void *));
     for (uint32_t m = 0; m < point->n_members; m++) {
         for (uint32_t i = 0; i < point->members[m]->n_runs; i++) {
-            const struct survey_run *run = &point->members[m]->runs[i];
-            struct survey_run *sum = &sums[run->replication];
-            if (counts[run->replication]++ == 0) {
-                *sum = *run;
-                continue;
-            }
-            for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
-                sum->values[metric] += run->values[metric];
-            }
-            sum->failovers += run->failovers;
-            sum->cause = run->outcome > sum->outcome ? run->cause : sum->cause;
-            sum->outcome = run->outcome > sum->outcome ? run->outcome : sum->outcome;
+            const struct results_observation *run = &point->members[m]->runs[i];
+            table[(size_t)run->replication * point->n_members + m] = run;
         }
     }
+    return table;
+}
+
+// It is unknown unless all n runs have the cost.
+static double mean_of(const struct results_observation *const *runs, uint32_t n,
+                      enum results_cost cost)
+{
+    double sum = 0;
+    for (uint32_t m = 0; m < n; m++) {
+        sum += runs[m]->has_cost[cost] ? (double)runs[m]->costs[cost] : RESULTS_UNKNOWN;
+    }
+    return sum / n;
+}
+
+// The pooled run has the seed of the first run, and the worst outcome. Returns false if a run is
+// missing.
+static bool pool_run(const struct results_observation *const *runs, uint32_t n,
+                     struct results_observation *pooled)
+{
+    for (uint32_t m = 0; m < n; m++) {
+        if (runs[m] == NULL) {
+            return false;
+        }
+        *pooled = m == 0 ? *runs[0] : *pooled;
+        pooled->has_failover |= runs[m]->has_failover;
+        if (runs[m]->outcome > pooled->outcome) {
+            pooled->outcome = runs[m]->outcome;
+            pooled->cause = runs[m]->cause;
+        }
+    }
+    for (enum results_cost cost = 0; cost < RESULTS_OBSERVED_COSTS; cost++) {
+        const double mean = mean_of(runs, n, cost);
+        pooled->has_cost[cost] = !isnan(mean);
+        pooled->costs[cost] = isnan(mean) ? 0 : llround(mean);
+    }
+    return true;
+}
+
+// A pooled run has rounded costs, which would shift the mean of a small count.
+static void summarize(struct survey_point *point, const struct results_observation *const *table)
+{
+    double *means = util_calloc((size_t)point->n_runs + 1, sizeof(*means));
+    uint32_t *positions = util_calloc((size_t)point->n_runs + 1, sizeof(*positions));
+    for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
+        for (uint32_t i = 0; i < point->n_runs; i++) {
+            means[i] = mean_of(&table[(size_t)point->runs[i].replication * point->n_members],
+                               point->n_members, survey_metric_fact(metric)->cost);
+            positions[i] = point->runs[i].position;
+        }
+        point->all[metric] = results_spread_of_means(means, positions, point->n_runs);
+    }
+    free(means);
+    free(positions);
+}
+
+// Keeps the replications that all members have, in the order of the first.
+static void pool_runs(struct survey_point *point, struct results_observation *runs)
+{
+    const struct survey_point *first = point->members[0];
+    const struct results_observation **table = align_members(point);
     point->runs = runs;
-    point->n_runs = point->n_failover = 0;
     for (uint32_t i = 0; i < first->n_runs; i++) {
-        if (counts[first->runs[i].replication] == point->n_members) {
-            struct survey_run *run = &runs[point->n_runs++];
-            *run = sums[first->runs[i].replication];
-            point->n_failover += run->failovers > 0 ? 1 : 0;
-            for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
-                run->values[metric] /= point->n_members;
-            }
+        if (pool_run(&table[(size_t)first->runs[i].replication * point->n_members],
+                     point->n_members, &runs[point->n_runs])) {
+            point->n_failover += runs[point->n_runs++].has_failover;
         }
     }
-    free(sums);
-    free(counts);
+    summarize(point, table);
+    free((void *)table);
 }
 
 int survey_pool_metric(const struct survey *pooled, const struct survey_point *point,
@@ -184,7 +228,8 @@ static void add_point(struct survey *pooled, const struct survey_point *const *m
     const struct survey_point *first = members[0];
     struct survey_point *point = &pooled->points[pooled->n_points];
     uint32_t *values = SURVEY_NEW(pooled, uint32_t, source->n_axes);
-    struct survey_run *runs = SURVEY_NEW(pooled, struct survey_run, first->n_runs);
+    struct results_observation *runs =
+        SURVEY_NEW(pooled, struct results_observation, first->n_runs);
     *point =
         (struct survey_point){.id = first->id,
                               .label = "all",
@@ -210,10 +255,6 @@ static void add_point(struct survey *pooled, const struct survey_point *const *m
     }
     point->total_failovers /= n > 0 ? n : 1;
     survey_pool_flags(pooled, point);
-    for (enum survey_metric metric = 0; metric < SURVEY_METRICS; metric++) {
-        survey_estimate_runs(point, metric, 0, &point->all[metric]);
-        survey_estimate_runs(point, metric, SURVEY_WITH_FAILOVER, &point->hit[metric]);
-    }
     pooled->n_points += point->n_runs > 0 ? 1 : 0;
 }
 

@@ -16,25 +16,28 @@
 #include "sim/assert.h"
 #include "util/label.h"
 
-#define FACT(id, usual, title, axis)                                                               \
+#define FACT(cost, id, usual, title, axis)                                                         \
     {                                                                                              \
-        MODEL_METRIC_##id, MODEL_METRIC_##usual, title, axis,                                      \
+        RESULTS_COST_##cost, MODEL_METRIC_##id, MODEL_METRIC_##usual, title, axis,                 \
             (enum results_quantity)MODEL_QUANTITY_OF_##id                                          \
     }
 
 const struct survey_metric_fact *survey_metric_fact(enum survey_metric metric)
 {
     static const struct survey_metric_fact facts[SURVEY_METRICS] = {
-        FACT(job_lost_work_ns, job_lost_work_ns, "lost work", "lost work per run (slot time)"),
-        FACT(effective_delay_ns, effective_delay_ns, "effective delay", "effective delay"),
-        FACT(job_makespan_ns, job_makespan_ns, "makespan", "job duration"),
-        FACT(job_outage_ns, job_outage_ns, "outage", "outage per run"),
-        FACT(io_event_store_lag_ns, io_event_store_lag_ns, "log lag", "log lag per run"),
-        FACT(io_event_store_bytes, io_faultless_event_store_bytes, "bytes",
+        FACT(LOST_WORK, job_lost_work_ns, job_lost_work_ns, "lost work",
+             "lost work per run (slot time)"),
+        FACT(EFFECTIVE_DELAY, effective_delay_ns, effective_delay_ns, "effective delay",
+             "effective delay"),
+        FACT(MAKESPAN, job_makespan_ns, job_makespan_ns, "makespan", "job duration"),
+        FACT(OUTAGE, job_outage_ns, job_outage_ns, "outage", "outage per run"),
+        FACT(LOG_LAG, io_event_store_lag_ns, io_event_store_lag_ns, "log lag", "log lag per run"),
+        FACT(BYTES, io_event_store_bytes, io_faultless_event_store_bytes, "bytes",
              "event log bytes written per run"),
-        FACT(io_server_requests, io_faultless_server_requests, "requests",
+        FACT(REQUESTS, io_server_requests, io_faultless_server_requests, "requests",
              "storage requests per run"),
-        FACT(io_cost_nanousd, io_faultless_cost_nanousd, "price", "price of the requests per run"),
+        FACT(PRICE, io_cost_nanousd, io_faultless_cost_nanousd, "price",
+             "price of the requests per run"),
     };
 
     SIM_ASSERT(metric < SURVEY_METRICS);
@@ -174,7 +177,24 @@ static enum model_outcome outcome_named(const char *name)
     return MODEL_OUTCOME_FAILED; // a damaged row must not count as a success
 }
 
-#define FIRST_METRIC_COLUMN 15 // of runs_query
+// The columns of runs_query. Those of the metrics follow.
+enum run_column {
+    RUN_POINT,
+    RUN_ID,
+    RUN_SEED,
+    RUN_REPLICATION,
+    RUN_OUTCOME,
+    RUN_CAUSE,
+    RUN_FAILOVERS,
+    RUN_HISTORY_FAILURES,
+    RUN_WRONG_OUTPUT,
+    RUN_SPLITS_MISSING,
+    RUN_MEETS_EXPECT,
+    RUN_FAULTLESS,
+    RUN_FINDINGS,
+    RUN_LACKS_HEAP_MODEL,
+    RUN_METRICS
+};
 
 static double real_or_unknown(sqlite3_stmt *row, int column)
 {
@@ -182,49 +202,45 @@ static double real_or_unknown(sqlite3_stmt *row, int column)
                                                            : RESULTS_UNKNOWN;
 }
 
-static void read_run(const struct survey *survey, struct survey_run *run, sqlite3_stmt *row)
+static void read_cost(struct results_observation *run, enum results_cost cost, sqlite3_stmt *row,
+                      int column)
 {
-    run->outcome = outcome_named(results_column_text(row, 4));
-    run->cause = model_root_cause_named(results_column_text(row, 8));
-    run->id = sqlite3_column_int64(row, 0);
-    run->seed = sqlite3_column_int64(row, 2);
-    run->replication = (uint32_t)sqlite3_column_int64(row, 7);
-    const bool has_history = sqlite3_column_type(row, 12) != SQLITE_NULL;
-    run->position =
-        survey->is_stratified && !has_history ? model_crash_position((uint64_t)run->seed) : 0;
-    run->failovers = (uint32_t)sqlite3_column_int64(row, 3);
-    run->is_hit = sqlite3_column_int64(row, 12) > 0;
-    run->has_wrong_output = sqlite3_column_int64(row, 13) != 0;
-    run->misses_expect = sqlite3_column_int64(row, 5) == 0;
-    run->lacks_rows = sqlite3_column_int64(row, 14) > 0;
-    for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
-        int column = FIRST_METRIC_COLUMN + (int)m;
-        bool cut = (m == SURVEY_MAKESPAN || m == SURVEY_OUTAGE) &&
-                   (run->outcome == MODEL_OUTCOME_HUNG || run->outcome == MODEL_OUTCOME_FAILED);
-
-        run->values[m] = cut ? RESULTS_UNKNOWN : real_or_unknown(row, column);
-    }
+    run->has_cost[cost] = sqlite3_column_type(row, column) != SQLITE_NULL;
+    run->costs[cost] = sqlite3_column_int64(row, column);
 }
 
-static void count_run(struct survey *survey, struct survey_point *point, sqlite3_stmt *row)
+static struct results_observation read_run(const struct survey *survey, sqlite3_stmt *row)
 {
-    const struct survey_run *run = &point->runs[point->n_runs];
+    struct results_observation run = {
+        .id = sqlite3_column_int64(row, RUN_ID),
+        .seed = (uint64_t)sqlite3_column_int64(row, RUN_SEED),
+        .replication = (uint32_t)sqlite3_column_int64(row, RUN_REPLICATION),
+        .outcome = outcome_named(results_column_text(row, RUN_OUTCOME)),
+        .cause = model_root_cause_named(results_column_text(row, RUN_CAUSE)),
+        .has_wrong_output = sqlite3_column_int64(row, RUN_WRONG_OUTPUT) != 0,
+        .lacks_rows = sqlite3_column_int64(row, RUN_SPLITS_MISSING) > 0,
+        .has_failover = sqlite3_column_int64(row, RUN_FAILOVERS) > 0,
+        .misses_expect = sqlite3_column_int64(row, RUN_MEETS_EXPECT) == 0};
 
-    results_outcomes_add(&point->outcomes, run->outcome, run->cause);
-    results_outcomes_add(&survey->outcomes, run->outcome, run->cause);
-    if (results_is_cut_early(run->cause, sqlite3_column_int64(row, 10),
-                             sqlite3_column_int64(row, 11))) {
-        point->outcomes.has_early_cut = true;
-        survey->outcomes.has_early_cut = true;
+    if (sqlite3_column_type(row, RUN_HISTORY_FAILURES) != SQLITE_NULL) {
+        run.is_hit = sqlite3_column_int64(row, RUN_HISTORY_FAILURES) > 0;
+    } else if (survey->is_stratified) {
+        run.position = model_crash_position(run.seed);
     }
-    point->n_runs++;
-    point->n_findings += sqlite3_column_int64(row, 6) > 0 ? 1 : 0;
-    point->n_failover += sqlite3_column_int64(row, 3) > 0 ? 1 : 0;
-    point->lacks_heap_model |= sqlite3_column_int64(row, 9) != 0;
-    survey->n_runs++;
+    for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
+        read_cost(&run, survey_metric_fact(m)->cost, row, RUN_METRICS + (int)m);
+    }
+    read_cost(&run, RESULTS_COST_FAULTLESS, row, RUN_FAULTLESS);
+    run.is_cut_early = results_is_cut_early(run.cause, run.costs[RESULTS_COST_MAKESPAN],
+                                            run.costs[RESULTS_COST_FAULTLESS]);
+    // A sweep measures the slowdown of a job only in the runs that finish.
+    run.has_cost[RESULTS_COST_FAULTLESS] &= results_has_finished(&run);
+    results_censor(&run);
+    return run;
 }
 
-const char *survey_metric_expression(const struct survey *survey, enum survey_metric metric)
+// The expression over the table `run` from which a metric of this survey is read.
+static const char *metric_expression(const struct survey *survey, enum survey_metric metric)
 {
     const struct survey_metric_fact *fact = survey_metric_fact(metric);
     const enum model_metric_id id = survey->has_usual_io ? fact->usual : fact->id;
@@ -245,13 +261,13 @@ static int find_usual_io(struct survey *survey)
 
 static void runs_query(const struct survey *survey, struct results_text *sql)
 {
-    results_text_add(sql, "SELECT run.id, run.point_id, run.seed, job_failovers, job_outcome,"
-                          " expectations_met, findings_total, replication, job_cause_name,"
-                          " jobmanager_heap_peak_bytes IS NULL, job_makespan_ns,"
-                          " job_faultless_makespan_ns, history_failures,"
-                          " " RESULTS_WRONG_OUTPUT_SQL ", job_splits_missing");
+    results_text_add(sql, "SELECT run.point_id, run.id, run.seed, replication, job_outcome,"
+                          " job_cause_name, job_failovers, history_failures,"
+                          " " RESULTS_WRONG_OUTPUT_SQL ", job_splits_missing, expectations_met,"
+                          " job_faultless_makespan_ns, findings_total,"
+                          " jobmanager_heap_peak_bytes IS NULL");
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
-        results_text_format(sql, ", %s", survey_metric_expression(survey, (enum survey_metric)m));
+        results_text_format(sql, ", %s", metric_expression(survey, (enum survey_metric)m));
     }
     results_text_add(sql, " FROM run JOIN point ON point.id = run.point_id WHERE %s"
                           " ORDER BY run.point_id, run.seed, run.id");
@@ -265,7 +281,8 @@ static int load_runs(struct survey *survey)
                           "SELECT count(*) FROM run JOIN point ON"
                           " point.id = run.point_id WHERE %s");
     int code = results_statement_release(&s);
-    struct survey_run *runs = SIM_ARENA_NEW(&survey->arena, struct survey_run, n + 1);
+    struct results_observation *runs =
+        SIM_ARENA_NEW(&survey->arena, struct results_observation, n + 1);
 
     if (code != SQLITE_OK || runs == NULL) {
         return code != SQLITE_OK ? code : SQLITE_NOMEM;
@@ -275,15 +292,17 @@ static int load_runs(struct survey *survey)
     survey_statement(survey, &s, results_text_string(&sql));
     results_text_release(&sql);
     while (survey->n_runs < n && results_statement_row(&s)) {
-        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 1));
-        struct survey_run *run = &runs[survey->n_runs];
+        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, RUN_POINT));
+        struct results_observation *run = &runs[survey->n_runs++];
 
         SIM_ASSERT(index != SURVEY_NONE);
-        if (survey->points[index].n_runs == 0) {
-            survey->points[index].runs = run;
-        }
-        read_run(survey, run, s.statement);
-        count_run(survey, &survey->points[index], s.statement);
+        struct survey_point *point = &survey->points[index];
+
+        *run = read_run(survey, s.statement);
+        point->runs = point->n_runs++ == 0 ? run : point->runs;
+        point->n_failover += run->has_failover;
+        point->n_findings += sqlite3_column_int64(s.statement, RUN_FINDINGS) > 0;
+        point->lacks_heap_model |= sqlite3_column_int64(s.statement, RUN_LACKS_HEAP_MODEL) != 0;
     }
     return results_statement_release(&s);
 }
@@ -334,7 +353,7 @@ static void add_metric_sql(const struct survey *survey, const struct model_metri
 {
     for (enum survey_metric m = 0; survey->has_usual_io && m < SURVEY_METRICS; m++) {
         if (metric->id == survey_metric_fact(m)->id) {
-            results_text_add(sql, survey_metric_expression(survey, m));
+            results_text_add(sql, metric_expression(survey, m));
             return;
         }
     }
@@ -378,11 +397,14 @@ int survey_read_scenario(const struct survey *survey, const struct survey_point 
     return results_statement_release(&s);
 }
 
-static void estimate_point(struct survey_point *point)
+static void summarize_point(struct survey *survey, struct survey_point *point)
 {
+    point->outcomes = results_summarize_outcomes(point->runs, point->n_runs);
+    // The reports of a database count wrong output only in the runs that finish.
+    point->outcomes.left_rows = 0;
+    results_outcomes_merge(&survey->outcomes, &point->outcomes);
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
-        survey_estimate_runs(point, m, 0, &point->all[m]);
-        survey_estimate_runs(point, m, SURVEY_WITH_FAILOVER, &point->hit[m]);
+        point->all[m] = survey_summarize(point, m, 0);
     }
 }
 
@@ -469,7 +491,7 @@ static int survey_load_points(struct survey *survey)
         code = load_runs(survey);
     }
     for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
-        estimate_point(&survey->points[i]);
+        summarize_point(survey, &survey->points[i]);
     }
     code = code == SQLITE_OK ? load_aggregates(survey) : code;
     code = code == SQLITE_OK && survey->is_sweep ? find_missing_runs(survey) : code;

@@ -56,6 +56,7 @@ enum survey_broken {
 const char *survey_broken_name(enum survey_broken broken);
 
 struct survey_metric_fact {
+    enum results_cost cost; // that holds it in a run
     enum model_metric_id id;
     enum model_metric_id usual; // in its place if the survey `has_usual_io`
     const char *title;          // "lost work"
@@ -64,37 +65,6 @@ struct survey_metric_fact {
 };
 
 const struct survey_metric_fact *survey_metric_fact(enum survey_metric metric);
-
-struct survey_estimate {
-    uint64_t n; // 0: not known, all else is meaningless
-    double mean;
-    double low; // 95 % interval of the mean; NAN where one run gives none
-    double high;
-    double p50;
-    double p95;
-    double min;
-    double max;
-};
-
-struct survey_run {
-    int64_t id;
-    int64_t seed;
-    double values[SURVEY_METRICS]; // NAN: not computed
-    uint32_t replication;
-    uint32_t position; // model_crash_position if the sweep is stratified; otherwise 0
-    uint32_t failovers;
-    bool is_hit; // by a failure of a history
-    bool has_wrong_output, lacks_rows;
-    bool misses_expect;
-    enum model_outcome outcome;
-    enum model_root_cause cause; // of a bad outcome
-};
-
-enum survey_filter { // flags that select runs; 0 selects all
-    SURVEY_WITH_FAILOVER = 1,
-    SURVEY_NOT_HUNG = 2,
-    SURVEY_HIT = 4
-};
 
 struct survey_with { // a path that changes together with an axis, and its value
     const char *path, *text;
@@ -127,7 +97,7 @@ struct survey_point {
     bool is_current, is_fixed;
     bool has_own_condition;
     bool is_excluded;              // by survey_select; it stays only to be compared with
-    const struct survey_run *runs; // by seed
+    const struct results_observation *runs; // by seed
     // Of a pooled point: the points that it averages, in the order of their conditions.
     const struct survey_point *const *members;
     uint32_t n_members;
@@ -155,8 +125,7 @@ struct survey_point {
     uint32_t n_broken[SURVEY_BROKEN]; // planned runs without a result
     const char *command; // that makes its runs, without the seed; "" where it is not known
     unsigned warnings;   // of its summaries: a set of enum results_warning
-    struct survey_estimate all[SURVEY_METRICS];
-    struct survey_estimate hit[SURVEY_METRICS]; // runs with a failover alone
+    struct results_spread all[SURVEY_METRICS];  // the mean is 0 if no run has the metric
     double causes[MODEL_CAUSE_COUNT];           // mean ns per run
     double phases[MODEL_PHASE_COUNT];           // mean ns per failover
     double finished_phases[MODEL_PHASE_COUNT];  // the same, of finished runs; 0 without any
@@ -282,7 +251,7 @@ struct survey {
     const char *ended;
     // The point with the least lost work among those with the fewest bad runs, or SURVEY_NONE. It
     // is a reference for the charts, and recommends nothing.
-    uint32_t best;
+    uint32_t least_lost_work;
     uint32_t worst; // most lost work
     enum survey_metric cost; // of bytes, requests and price the one in which the points differ most
     uint32_t n_crashes;
@@ -320,8 +289,6 @@ int survey_read_open(struct survey *survey, const struct results_database *datab
 // The same without its sensitivity sweeps, which take most of the time.
 int survey_read_alone(struct survey *survey, const struct results_database *database,
                       int64_t sweep_id);
-// The expression over the table `run` from which a metric of this survey is read.
-const char *survey_metric_expression(const struct survey *survey, enum survey_metric metric);
 // The index of the point with this row id, or SURVEY_NONE.
 uint32_t survey_point_index(const struct survey *survey, int64_t id);
 // Reads any metric for the runs of a point, in their order. Returns a SQLite code.
@@ -374,9 +341,9 @@ bool survey_misses_bound(const struct survey_point *point);
 // Appends a point's bad outcomes and mean costs, as results_summary_describe does.
 void survey_describe(const struct survey_point *point, const struct results_style *style,
                      struct results_text *text);
-// Estimates a metric over the runs that `filter` selects.
-void survey_estimate_runs(const struct survey_point *point, enum survey_metric metric,
-                          unsigned filter, struct survey_estimate *estimate);
+// Describes a metric in the runs that `filter` selects (enum results_filter).
+struct results_spread survey_summarize(const struct survey_point *point, enum survey_metric metric,
+                                       unsigned filter);
 
 // The number of replications that a point has ended, with or without a result.
 uint32_t survey_count_ended(const struct survey_point *point);
@@ -387,23 +354,17 @@ bool survey_has_gaps(const struct survey *survey);
 // A copy in the survey's memory.
 const char *survey_copy(struct survey *survey, const char *string);
 
-// mean and 95 % interval (Student's t) of values[0..n); NAN values are left out. Sorts them.
-void survey_estimate(struct survey_estimate *estimate, double *values, uint32_t n);
 // Where the interval begins, as it is shown: a mean of values of which none is below 0 is not below
 // it, either.
-double survey_shown_low(const struct survey_estimate *estimate);
+double survey_shown_low(const struct results_spread *estimate);
 // The number of axes in which two points differ.
 uint32_t survey_distance(const struct survey *survey, const struct survey_point *a,
                          const struct survey_point *b);
 // The same from the survey's `fixed` point; 0 if it has none.
 uint32_t survey_count_changes(const struct survey *survey, const struct survey_point *point);
-// The paired difference a - b over the seeds that both points have. n is 0 when there are none.
-void survey_difference(const struct survey *survey, uint32_t a, uint32_t b,
-                       enum survey_metric metric, struct survey_estimate *difference);
-// The same over the pairs in which `filter` selects both runs.
-void survey_difference_runs(const struct survey_point *p, const struct survey_point *q,
-                            enum survey_metric metric, unsigned filter,
-                            struct survey_estimate *difference);
+// Describes the differences a - b in the pairs of which `filter` selects both runs.
+struct results_spread survey_difference(const struct survey_point *a, const struct survey_point *b,
+                                        enum survey_metric metric, unsigned filter);
 // Compares one metric of two points, in the runs with common seeds.
 struct results_difference survey_compare_metric(const struct survey_point *baseline,
                                                 const struct survey_point *candidate,
@@ -416,11 +377,7 @@ bool survey_clearly_less(const struct survey *survey, uint32_t a, uint32_t b,
 // The points that are averaged: `points` are n indices. Over the seeds that all have when they
 // share them, else as independent means.
 void survey_average(const struct survey *survey, const uint32_t *points, uint32_t n,
-                    enum survey_metric metric, struct survey_estimate *estimate);
-// The difference of two such averages, run by run where all points share their seeds.
-void survey_average_difference(const struct survey *survey, const uint32_t *points, uint32_t n,
-                               const uint32_t *others, uint32_t n_others, enum survey_metric metric,
-                               struct survey_estimate *estimate);
+                    enum survey_metric metric, struct results_spread *estimate);
 
 struct survey_totals {
     uint64_t runs, failover_runs;

@@ -53,8 +53,8 @@ static const char *find_exclusion(const struct tradeoff *t, uint32_t index)
 static bool is_cheaper(const void *a, const void *b, const void *context)
 {
     const struct front *front = context;
-    const struct survey_estimate *left = front->survey->points[*(const uint32_t *)a].all;
-    const struct survey_estimate *right = front->survey->points[*(const uint32_t *)b].all;
+    const struct results_spread *left = front->survey->points[*(const uint32_t *)a].all;
+    const struct results_spread *right = front->survey->points[*(const uint32_t *)b].all;
     return results_rank(left[front->io].mean, left[SURVEY_LOST_WORK].mean, right[front->io].mean,
                         right[SURVEY_LOST_WORK].mean) < 0;
 }
@@ -99,16 +99,16 @@ static bool dominates(const struct survey_point *a, const struct survey_point *b
 static bool surely_no_more(const struct survey *survey, uint32_t a, uint32_t b,
                            enum survey_metric metric)
 {
-    struct survey_estimate difference;
+    const struct results_spread difference =
+        survey_difference(&survey->points[a], &survey->points[b], metric, 0);
 
-    survey_difference(survey, a, b, metric, &difference);
     if (difference.n > 1) {
-        return difference.high <= 0;
+        return difference.high_95 <= 0;
     }
     if (difference.n == 1) {
         return false; // one pair says nothing of the spread
     }
-    return survey->points[a].all[metric].high <= survey->points[b].all[metric].low;
+    return survey->points[a].all[metric].high_95 <= survey->points[b].all[metric].low_95;
 }
 
 // Whether `a` has clearly less of one metric than `b`, and at most negligibly more of the other.

@@ -32,14 +32,8 @@ static struct results_tally tally_point(const struct survey_point *point)
                                   .heap_bytes = point->heap_needed_bytes,
                                   .bounds = point->bounds};
 
-    for (const struct survey_run *run = point->runs; run < point->runs + point->n_runs; run++) {
-        results_tally_add(&tally,
-                          (struct results_tallied_run){.seed = (uint64_t)run->seed,
-                                                       .outcome = run->outcome,
-                                                       .cause = run->cause,
-                                                       .has_wrong_output = run->has_wrong_output,
-                                                       .lacks_rows = run->lacks_rows,
-                                                       .misses_expect = run->misses_expect});
+    for (uint32_t i = 0; i < point->n_runs; i++) {
+        results_tally_add(&tally, &point->runs[i]);
     }
     results_tally_note_faults(&tally, &point->faults);
     return tally;

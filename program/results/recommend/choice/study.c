@@ -31,7 +31,7 @@ static struct tradeoff undecided(const struct survey *survey, struct tradeoff_ro
                          .gap = TRADEOFF_INCOMPLETE,
                          .best = SURVEY_NONE,
                          .recommended = SURVEY_NONE,
-                         .center = survey->best};
+                         .center = survey->least_lost_work};
 
     for (uint32_t a = 0; a < SURVEY_AXES_MAX; a++) {
         t.centers[a] = SURVEY_NONE;

@@ -17,7 +17,7 @@
 
 // --- points as rows ------------------------------------------------------------------------------
 
-static void count_run(struct choice_cell *cell, const struct survey_run *run,
+static void count_run(struct choice_cell *cell, const struct results_observation *run,
                       bool accepts_duplicates)
 {
     choice_count(cell, run->outcome, run->cause, run->has_wrong_output, run->lacks_rows,
@@ -30,8 +30,9 @@ static struct choice_cell count_for_choice(const struct survey *survey,
 {
     struct choice_cell cell = {0};
 
-    for (const struct survey_run *run = point->runs; run < point->runs + point->n_runs; run++) {
-        if (point->faults.hits.runs == 0 || run->is_hit || run->failovers > 0 ||
+    for (const struct results_observation *run = point->runs; run < point->runs + point->n_runs;
+         run++) {
+        if (point->faults.hits.runs == 0 || run->is_hit || run->has_failover ||
             run->outcome != MODEL_OUTCOME_FINISHED) {
             count_run(&cell, run, survey->accepts_duplicates);
         }
@@ -370,7 +371,7 @@ const struct survey_point *tradeoff_sampled_point(const struct tradeoff *t)
     const struct survey *survey = t->survey;
     const bool has_fixed = survey->fixed != SURVEY_NONE && survey->points[survey->fixed].n_runs > 0;
 
-    return part_of(&survey->points[has_fixed ? survey->fixed : survey->best], 0);
+    return part_of(&survey->points[has_fixed ? survey->fixed : survey->least_lost_work], 0);
 }
 
 static enum tradeoff_gap check_runs(const struct tradeoff *t)
@@ -391,7 +392,9 @@ int tradeoff_conclude(struct tradeoff *t)
     const struct survey *survey = t->survey;
     const bool has_fixed = survey->fixed != SURVEY_NONE && survey->points[survey->fixed].n_runs > 0;
 
-    t->center = t->best != SURVEY_NONE ? t->best : has_fixed ? survey->fixed : survey->best;
+    t->center = t->best != SURVEY_NONE ? t->best
+                : has_fixed            ? survey->fixed
+                                       : survey->least_lost_work;
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         t->centers[a] = t->centers[a] != SURVEY_NONE ? t->centers[a] : t->center;
     }

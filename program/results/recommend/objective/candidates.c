@@ -90,7 +90,7 @@ static void list_seeds(struct recommendation *r)
             const struct survey_point *part = part_of(r->points[i].source, m);
 
             for (uint32_t k = 0; k < part->n_runs; k++) {
-                seeds[n++] = part->runs[k].seed;
+                seeds[n++] = (int64_t)part->runs[k].seed;
             }
         }
     }
@@ -151,7 +151,7 @@ static int read_runs(struct recommendation *r, const struct survey_point *source
                                 .positions = r->survey->is_stratified ? positions : NULL};
     for (uint32_t i = 0; i < source->n_runs; i++) {
         positions[i] = source->runs[i].position;
-        runs->seeds[i] = seed_index(r, source->runs[i].seed);
+        runs->seeds[i] = seed_index(r, (int64_t)source->runs[i].seed);
     }
     int code = read_values(r, runs, RECOMMEND_GOAL);
 

@@ -97,7 +97,7 @@ static void measure_point(struct recommendation *r, struct recommend_point *poin
     }
     for (uint32_t i = 0; i < source->n_runs; i++) {
         hit[n] = values[i];
-        n += source->runs[i].failovers > 0 ? 1 : 0;
+        n += source->runs[i].has_failover;
     }
     results_sample_init(&sample, hit, n);
     point->goal_hit = measure(&sample, (struct scenario_statistic){SCENARIO_MEAN, 0});

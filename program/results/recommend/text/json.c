@@ -78,7 +78,7 @@ static void put_tradeoff(struct results_json *json, const struct tradeoff *t)
     put_point(json, "current", survey, survey->current);
     put_point(json, "fixed", survey, survey->fixed);
     put_point(json, "least_lost_work", survey,
-              t->best != SURVEY_NONE ? find_least_loss(t) : survey->best);
+              t->best != SURVEY_NONE ? find_least_loss(t) : survey->least_lost_work);
     put_point(json, "balanced", survey, t->center);
 }
 

@@ -40,7 +40,7 @@ struct util_unit sweep_find_unit(const struct survey *survey, enum survey_metric
         const struct survey *one = k > 0 ? &survey->sensitivities[k - 1] : survey;
 
         for (uint32_t i = 0; i < one->n_points; i++) {
-            const struct survey_estimate *e = &one->points[i].all[metric];
+            const struct results_spread *e = &one->points[i].all[metric];
 
             largest = e->n > 0 ? fmax(largest, e->mean) : largest;
         }
