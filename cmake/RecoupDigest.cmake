@@ -17,7 +17,7 @@ if(CMAKE_SCRIPT_MODE_FILE)
     set(patterns
         recovery/* sim/* models/* scenarios/loader/* scenarios/config/* util/*
         # These start the runs and turn them into stored values.
-        campaigns/cache
+        campaigns/cache campaigns/executor
         campaigns/experiment campaigns/many campaigns/single campaigns/trunk campaigns/sweep/work
         results/run/columns results/run/cost results/run/cut_off results/run/record
         results/run/observation results/database/trials)

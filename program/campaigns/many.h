@@ -9,28 +9,16 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "campaigns/pool/pool.h"
-#include "campaigns/trunk.h"
+#include "campaigns/executor.h"
 #include "scenarios/loader/failure.h"
 
 #define CAMPAIGN_MANY_RUNS_MAX UINT32_C(100000)
 #define CAMPAIGN_MANY_WORKERS_MAX 1024u
 
-struct campaign_many_run {
-    bool ended;                   // `record` holds what it left
-    struct results_record record; // belongs to the campaign
-    char *failure;                // why there is none; NULL: it has not been made
-    bool outside;                 // the failure is the machine's (memory, a killed process)
-    int64_t wall_ns;
-    uint64_t process;
-    // The caller may set it for the first of the cases that share it, to spare its simulation.
-    struct campaign_twin twin;
-};
-
 struct campaign_many_case {
     struct scenario scenario; // loaded by the caller; belongs to the campaign
     // From the previous case, as scenarios/loader/failure.h defines a failure. Such cases share
-    // their fault-free run, and all of their runs for a seed are lost if the process dies.
+    // their fault-free run.
     bool differs_only_in_failure;
     // Or NULL. With these, `scenario` is a copy of the campaign's lender that has other faults and
     // a seed of its own. Its texts are still those of the lender.
@@ -47,6 +35,7 @@ struct campaign_many {
     uint32_t n_seeds;
     bool is_stratified;
     bool invariants_on;
+    uint64_t memory_bytes;   // that a run may take; 0: its share of the machine's
     bool omits_fingerprints; // they are then 0, and the runs are faster
     // The cases differ in when their faults strike, and in nothing else; there is one seed, and the
     // twin is known.
@@ -57,7 +46,7 @@ struct campaign_many {
     struct campaign_counter *simulations; // may be NULL
     struct campaign_many_run *runs;       // case * n_seeds + seed
     uint64_t ended;                       // runs that have ended, well or not
-    char message[256];                    // after OUTSIDE: what to do
+    char message[CAMPAIGN_MESSAGE_SIZE];  // after OUTSIDE: what to do
 };
 
 enum campaign_many_result {
@@ -75,12 +64,8 @@ void campaign_many_init(struct campaign_many *many, uint32_t n_cases, uint64_t s
 void campaign_many_stratify(struct campaign_many *many, uint64_t seed);
 void campaign_many_release(struct campaign_many *many); // accepts a zeroed one
 
-// Makes all runs of the cases from `first` on.
-enum campaign_many_result campaign_many_execute(struct campaign_many *many, uint32_t first,
-                                                uint32_t workers,
+// Makes all runs, with this many processes. With 0, the calling process makes them.
+enum campaign_many_result campaign_many_execute(struct campaign_many *many, uint32_t workers,
                                                 const struct campaign_many_events *events);
-// Makes all runs in the calling process, each within `memory_bytes` (0: no limit). Returns false
-// when out of memory. Otherwise every run has a record or a failure.
-bool campaign_many_execute_here(struct campaign_many *many, uint64_t memory_bytes);
 
 #endif

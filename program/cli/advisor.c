@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/inputs/sweep.h"
 #include "cli/output.h"
-#include "cli/sweeper.h"
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/redact.h"
 #include "util/shell.h"
@@ -17,7 +17,7 @@ static enum advise_status execute(void *context, struct campaign_many *campaign)
     if (c->trials != NULL) {
         cli_trials_save_if_due(c->trials);
     }
-    c->code = cli_many_execute(&c->shared, campaign, 0);
+    c->code = cli_many_execute(&c->shared, campaign);
     for (uint32_t i = 0; c->code == CLI_DONE && i < campaign->n_cases; i++) {
         c->code = cli_many_check_runs(campaign, i) == CLI_OUTSIDE ? CLI_OUTSIDE : CLI_DONE;
     }
@@ -33,21 +33,23 @@ run_sweep(void *context, const struct advise_job *job, const struct scenario_swe
           void *finished_context)
 {
     struct cli_advisor *c = context;
-    struct cli_sweeper sweeper;
+    struct campaign_sweep_options options = {.sweep = sweep,
+                                             .shard = 1,
+                                             .shards = 1,
+                                             .finished = finished,
+                                             .context = finished_context,
+                                             .cache = job->cache};
+    struct campaign_sweep_outcome outcome = {0};
 
     c->code = cli_complain_sweep(sweep, sweep->n_errors > 0 ? SCENARIO_INVALID : SCENARIO_OK);
-    cli_sweeper_init(&sweeper, &c->shared, sweep);
-    sweeper.job = job;
-    sweeper.finished = finished;
-    sweeper.finished_context = finished_context;
-    if (c->code == CLI_DONE && !cli_sweeper_run(&sweeper)) {
-        c->code = cli_sweeper_fail(&sweeper);
-    } else if (sweeper.outcome.states[RESULTS_PLAN_CRASHED] > 0) {
+    if (c->code == CLI_DONE && !cli_many_sweep(&c->shared, &options, &outcome)) {
+        c->code = cli_many_complain_of_sweep(&outcome);
+    } else if (outcome.states[RESULTS_PLAN_CRASHED] > 0) {
         c->code = CLI_OUTSIDE; // each was reported
     }
-    c->shared.made += sweeper.outcome.ran;
-    c->shared.drained = c->shared.drained || sweeper.outcome.drained;
-    campaign_sweep_outcome_release(&sweeper.outcome);
+    c->shared.made += outcome.ran;
+    c->shared.drained = c->shared.drained || outcome.drained;
+    campaign_sweep_outcome_release(&outcome);
     if (c->code != CLI_DONE) {
         return ADVISE_ABORTED;
     }

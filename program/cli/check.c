@@ -364,7 +364,7 @@ static int report(struct check_command *c)
 
 static int run(struct check_command *c)
 {
-    struct campaign_check_events events = {{c, drain, tick}, ended};
+    struct campaign_check_events events = {{.context = c, .drain = drain, .tick = tick}, ended};
     uint32_t result;
 
     result = campaign_check_execute(&c->check, c->workers, &events);

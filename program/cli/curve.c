@@ -90,7 +90,7 @@ static int run_alone(struct curve_command *c)
     c->alone.invariants_on = true;
     c->alone.version = RECOUP_VERSION;
     cli_signals_watch(&c->shared.signals);
-    code = cli_many_execute(&c->shared, &c->alone, 0);
+    code = cli_many_execute(&c->shared, &c->alone);
     if (code == CLI_DONE) {
         code = cli_many_check_runs(&c->alone, 0);
     }
@@ -121,7 +121,7 @@ static int run_crashes(struct curve_command *c)
         }
         return CLI_OUTSIDE;
     }
-    code = cli_many_execute(&c->shared, &c->curve.crashes, 0);
+    code = cli_many_execute(&c->shared, &c->curve.crashes);
     if (code == CLI_DONE) {
         campaign_curve_collect(&c->curve);
     }

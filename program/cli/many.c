@@ -64,8 +64,9 @@ void cli_many_close_line(struct cli_many *many)
     many->line_open = false;
 }
 
-void cli_many_progress(struct cli_many *many, const char *line, int64_t now_ns)
+void cli_many_progress(void *context, const char *line, int64_t now_ns)
 {
+    struct cli_many *many = context;
     struct winsize size;
     char shown[512];
 
@@ -81,6 +82,16 @@ void cli_many_progress(struct cli_many *many, const char *line, int64_t now_ns)
     (void)snprintf(shown, sizeof(shown), "\r%.*s\x1b[K", (has_width ? size.ws_col : 80) - 1, line);
     write_error(shown);
     many->line_open = true;
+}
+
+static void show_remark(void *context, const char *line)
+{
+    struct results_text text = {0};
+
+    cli_many_close_line(context);
+    results_text_add(&text, line);
+    cli_complain_lines(&text);
+    results_text_release(&text);
 }
 
 static void tick(void *context, uint64_t ended, uint64_t wanted)
@@ -113,17 +124,17 @@ struct campaign_many_events cli_many_events(struct cli_many *many, const char *c
 {
     many->counted = counted;
     many->said_ns = campaign_clock_ns();
-    return (struct campaign_many_events){many, drain, tick};
+    return (struct campaign_many_events){many, drain, tick, cli_many_progress, show_remark};
 }
 
-int cli_many_execute(struct cli_many *many, struct campaign_many *campaign, uint32_t first)
+int cli_many_execute(struct cli_many *many, struct campaign_many *campaign)
 {
     struct campaign_many_events events = cli_many_events(many, "runs");
     enum campaign_many_result result;
     int code;
 
     campaign->simulations = many->simulations;
-    result = campaign_many_execute(campaign, first, many->workers, &events);
+    result = campaign_many_execute(campaign, many->workers, &events);
     cli_many_close_line(many);
     many->made += campaign->ended;
     code = cli_signals_exit(&many->signals);
@@ -138,10 +149,30 @@ int cli_many_execute(struct cli_many *many, struct campaign_many *campaign, uint
     if (result == CAMPAIGN_MANY_DRAINED) {
         cli_complain("interrupted after %" PRIu64 " of %" PRIu64 " runs; the result covers only "
                      "these runs",
-                     campaign->ended, (uint64_t)(campaign->n_cases - first) * campaign->n_seeds);
+                     campaign->ended, (uint64_t)campaign->n_cases * campaign->n_seeds);
         many->drained = true;
     }
     return CLI_DONE;
+}
+
+bool cli_many_sweep(struct cli_many *many, struct campaign_sweep_options *options,
+                    struct campaign_sweep_outcome *outcome)
+{
+    options->version = RECOUP_VERSION;
+    options->workers = many->workers;
+    options->events = cli_many_events(many, "runs");
+    options->simulations = many->simulations;
+    campaign_sweep_outcome_release(outcome);
+    const bool succeeded = campaign_sweep_run(options, outcome);
+
+    cli_many_close_line(many);
+    return succeeded;
+}
+
+int cli_many_complain_of_sweep(struct campaign_sweep_outcome *outcome)
+{
+    cli_complain("%s", results_text_string(&outcome->message));
+    return outcome->refused ? CLI_USAGE : CLI_OUTSIDE;
 }
 
 int cli_many_check_runs(const struct campaign_many *campaign, uint32_t one)

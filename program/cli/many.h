@@ -5,6 +5,7 @@
 #define RECOUP_CLI_MANY_H
 
 #include "campaigns/many.h"
+#include "campaigns/sweep/sweep.h"
 #include "cli/overrides.h"
 #include "cli/program.h"
 #include "cli/signals.h"
@@ -45,12 +46,18 @@ int cli_many_load(struct cli_many *many, const char *const *sets, uint32_t n_set
 // Progress and interruption of a campaign that counts something else; the line of the progress is
 // to be closed before anything else is printed.
 struct campaign_many_events cli_many_events(struct cli_many *many, const char *counted);
-// Shows a line of progress: in place on a terminal, and every ten seconds elsewhere.
-void cli_many_progress(struct cli_many *many, const char *line, int64_t now_ns);
+// Shows a line of progress: in place on a terminal, and every ten seconds elsewhere. `context` is a
+// struct cli_many.
+void cli_many_progress(void *context, const char *line, int64_t now_ns);
 void cli_many_close_line(struct cli_many *many);
-// Makes the runs of the cases from `first` on. CLI_DONE: at least one has been made, and all unless
-// `drained`.
-int cli_many_execute(struct cli_many *many, struct campaign_many *campaign, uint32_t first);
+// Makes all runs. CLI_DONE: at least one has been made, and all unless `drained`.
+int cli_many_execute(struct cli_many *many, struct campaign_many *campaign);
+// Completes the options of a sweep, and runs it. `outcome` must be zeroed or from an earlier call,
+// and is to be released. Returns false if it has an error message.
+bool cli_many_sweep(struct cli_many *many, struct campaign_sweep_options *options,
+                    struct campaign_sweep_outcome *outcome);
+// Prints that message and returns its exit code.
+int cli_many_complain_of_sweep(struct campaign_sweep_outcome *outcome);
 // The exit code for a case's runs that have no result, show a bug or met the event limit. It prints
 // a message for the first kind.
 int cli_many_check_runs(const struct campaign_many *campaign, uint32_t one);

@@ -172,7 +172,7 @@ static int run_all(struct many_command *c)
     int code = prepare(c);
 
     if (code == CLI_DONE) {
-        code = cli_many_execute(&c->shared, &c->campaign, 0);
+        code = cli_many_execute(&c->shared, &c->campaign);
     }
     if (code != CLI_DONE) {
         return code;

@@ -13,7 +13,6 @@
 #include "campaigns/pool/pool.h"
 #include "cli/inputs/sweep.h"
 #include "cli/output.h"
-#include "cli/sweeper.h"
 #include "results/database/hash.h"
 #include "results/recommend/choice/result.h"
 #include "results/recommend/text/text.h"
@@ -60,7 +59,8 @@ struct sweep_command {
     struct advice_sweep_job advised; // zeroed for a sweep file that runs as written
     struct scenario_sweep sweep;
     struct scenario_where where;
-    struct cli_sweeper sweeper;
+    struct campaign_sweep_options options;
+    struct campaign_sweep_outcome outcome;
     struct cli_trials trials;
     struct results_text default_database;
     struct results_text kept; // why the results are not in the first default database
@@ -89,7 +89,7 @@ static bool parse_number(const char *text, size_t size, uint32_t least, uint32_t
 
 static int parse_shard(struct sweep_command *c, const char *text)
 {
-    struct campaign_sweep_options *options = &c->sweeper.options;
+    struct campaign_sweep_options *options = &c->options;
     size_t size = strcspn(text, "/");
 
     if (text[size] != '/' ||
@@ -109,12 +109,12 @@ static int parse_options(struct sweep_command *c)
     const char *retry = cli_arguments_value(c->arguments, "retry");
     const struct cli_output_file file = {"db", RESULTS_OUTPUT_DATABASE};
 
-    c->sweeper.options.database = cli_arguments_value(c->arguments, "db");
+    c->options.database = cli_arguments_value(c->arguments, "db");
     if (cli_output_files(c->arguments, &file, 1) != CLI_DONE) {
         return CLI_USAGE;
     }
     if (retry != NULL) {
-        c->sweeper.options.retry = results_plan_state_find(retry);
+        c->options.retry = results_plan_state_find(retry);
     }
     return shard != NULL ? parse_shard(c, shard) : CLI_DONE;
 }
@@ -142,7 +142,7 @@ static int load_where(struct sweep_command *c)
     }
     error = scenario_or_exit(scenario_where_parse(&c->where, &c->sweep, "--where", text));
     cli_complain_input(c->where.errors, c->where.n_errors, NULL);
-    c->sweeper.options.where = &c->where;
+    c->options.where = &c->where;
     return error == SCENARIO_OK ? check_selection(c) : CLI_USAGE;
 }
 
@@ -171,8 +171,8 @@ static int hash(const char *path)
 
 static int look(struct sweep_command *c)
 {
-    if (!campaign_sweep_look(&c->sweeper.options, &c->sweeper.outcome, &c->screen)) {
-        return cli_sweeper_fail(&c->sweeper);
+    if (!campaign_sweep_look(&c->options, &c->outcome, &c->screen)) {
+        return cli_many_complain_of_sweep(&c->outcome);
     }
     return cli_output_page(&c->screen);
 }
@@ -180,7 +180,7 @@ static int look(struct sweep_command *c)
 // The code of the runs, the worst first.
 static int judge(const struct sweep_command *c)
 {
-    const struct campaign_sweep_outcome *outcome = &c->sweeper.outcome;
+    const struct campaign_sweep_outcome *outcome = &c->outcome;
     int code = outcome->states[RESULTS_PLAN_DIFFERS] > 0 ? CLI_NOT_DETERMINISTIC : CLI_DONE;
 
     if (cli_arguments_value(c->arguments, "exit-zero") == NULL) {
@@ -198,7 +198,7 @@ static void add_closing(struct sweep_command *c, struct document *document)
     struct results_text text = {0};
 
     results_text_add(&text, "recoup report ");
-    results_shell_file(&text, c->sweeper.options.database);
+    results_shell_file(&text, c->options.database);
     results_text_add(&text, cli_arguments_value(c->arguments, "verbose") != NULL
                                 ? " draws charts."
                                 : " draws charts. --verbose has all rows and reasons.");
@@ -208,7 +208,7 @@ static void add_closing(struct sweep_command *c, struct document *document)
 static int describe_results(void *context, struct survey *survey, struct study *study)
 {
     struct sweep_command *c = context;
-    const struct campaign_sweep_options *options = &c->sweeper.options;
+    const struct campaign_sweep_options *options = &c->options;
     struct advice *advice = &c->advised.advice;
     struct document document = {0};
     struct results_style style;
@@ -240,10 +240,10 @@ static int describe_results(void *context, struct survey *survey, struct study *
 
 static void describe_states(struct sweep_command *c)
 {
-    const struct campaign_sweep_outcome *outcome = &c->sweeper.outcome;
+    const struct campaign_sweep_outcome *outcome = &c->outcome;
     // The log of a shard must show how much of its work was new.
     const bool is_verbose =
-        cli_arguments_value(c->arguments, "verbose") != NULL || c->sweeper.options.shards > 1;
+        cli_arguments_value(c->arguments, "verbose") != NULL || c->options.shards > 1;
 
     // The counts explain runs without a result, and a bug in Recoup is never left out.
     if (is_verbose || c->screen.size == 0 || outcome->bugs > 0 || outcome->drained ||
@@ -260,7 +260,7 @@ static const char *name_database(struct sweep_command *c, uint32_t attempt)
     const char *path = c->arguments->words[0];
     const char *name = util_base_name(path);
     size_t length = strcmp(path, "-") != 0 ? strcspn(name, ".") : 0;
-    const struct campaign_sweep_options *options = &c->sweeper.options;
+    const struct campaign_sweep_options *options = &c->options;
     struct results_text *text = &c->default_database;
 
     results_text_clear(text);
@@ -280,7 +280,7 @@ static const char *name_database(struct sweep_command *c, uint32_t attempt)
 static const char *find_new_database(void *context)
 {
     struct sweep_command *c = context;
-    const char *given = c->sweeper.options.database;
+    const char *given = c->options.database;
     const char *name =
         c->sweep.name != NULL ? c->sweep.name : advice_sweep_name(&c->advised.advice.job);
 
@@ -297,7 +297,7 @@ static const char *find_new_database(void *context)
 
 static void read_trials(struct sweep_command *c)
 {
-    const char *given = c->sweeper.options.database;
+    const char *given = c->options.database;
 
     if (given != NULL) {
         results_trials_read(&c->trials.stored, given);
@@ -320,31 +320,30 @@ static bool run_into_database(struct sweep_command *c)
     results_text_clear(&c->resume_command);
     cli_command_resume(&c->resume_command, c->advisor.shared.program, c->arguments, true);
     results_text_add(&c->resume_command, " --db ");
-    results_shell_file(&c->resume_command, c->sweeper.options.database);
-    c->sweeper.options.command = results_text_string(&c->resume_command);
-    return cli_sweeper_run(&c->sweeper);
+    results_shell_file(&c->resume_command, c->options.database);
+    c->options.command = results_text_string(&c->resume_command);
+    return cli_many_sweep(&c->advisor.shared, &c->options, &c->outcome);
 }
 
 // After a change of the job or its configuration, the earlier results stay in their database. A
 // script may go on to read that one, so the change of name is a warning.
 static bool run_with_default_database(struct sweep_command *c)
 {
-    struct campaign_sweep_outcome *outcome = &c->sweeper.outcome;
+    struct campaign_sweep_outcome *outcome = &c->outcome;
 
     for (uint32_t attempt = 1;; attempt++) {
-        c->sweeper.options.database = name_database(c, attempt);
+        c->options.database = name_database(c, attempt);
         bool succeeded = run_into_database(c);
 
         if (succeeded && attempt > 1) {
             cli_complain("warning: %s. The new results are in %s; --db sets the name",
-                         results_text_string(&c->kept), c->sweeper.options.database);
+                         results_text_string(&c->kept), c->options.database);
         }
         if (succeeded || !outcome->refused || attempt == DEFAULT_DATABASES_MAX) {
             return succeeded;
         }
         if (attempt == 1) {
-            results_text_format(&c->kept, "kept %s as it is, because %s",
-                                c->sweeper.options.database,
+            results_text_format(&c->kept, "kept %s as it is, because %s", c->options.database,
                                 outcome->reason.size > 0 ? results_text_string(&outcome->reason)
                                                          : "this release cannot add runs to it");
         }
@@ -353,15 +352,12 @@ static bool run_with_default_database(struct sweep_command *c)
 
 static int run(struct sweep_command *c)
 {
-    const struct campaign_sweep_outcome *outcome = &c->sweeper.outcome;
+    const struct campaign_sweep_outcome *outcome = &c->outcome;
 
     cli_signals_watch(&c->advisor.shared.signals);
-    c->sweeper.finished = describe_results;
-    c->sweeper.finished_context = c;
-    c->sweeper.job = c->advised.advice.job.input.path != NULL ? &c->advised.advice.job : NULL;
-    if (!(c->sweeper.options.database != NULL ? run_into_database(c)
-                                              : run_with_default_database(c))) {
-        return cli_sweeper_fail(&c->sweeper);
+    c->options.cache = c->advised.advice.job.cache;
+    if (!(c->options.database != NULL ? run_into_database(c) : run_with_default_database(c))) {
+        return cli_many_complain_of_sweep(&c->outcome);
     }
     int code = cli_worse(judge(c), cli_advisor_check(&c->advisor, &c->advised.advice.job));
 
@@ -385,7 +381,13 @@ static int run(struct sweep_command *c)
 
 static int sweep_all(struct sweep_command *c)
 {
-    cli_sweeper_init(&c->sweeper, &c->advisor.shared, &c->sweep);
+    c->options = (struct campaign_sweep_options){.sweep = &c->sweep,
+                                                 .version = RECOUP_VERSION,
+                                                 .workers = c->advisor.shared.workers,
+                                                 .shard = 1,
+                                                 .shards = 1,
+                                                 .finished = describe_results,
+                                                 .context = c};
     int code = parse_options(c);
 
     if (code == CLI_DONE) {
@@ -431,7 +433,7 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
     }
     cli_trials_release(&c.trials, cli_signals_came(&c.advisor.shared.signals));
     campaign_counter_destroy(c.advisor.shared.simulations);
-    campaign_sweep_outcome_release(&c.sweeper.outcome);
+    campaign_sweep_outcome_release(&c.outcome);
     results_text_release(&c.default_database);
     results_text_release(&c.kept);
     results_text_release(&c.resume_command);

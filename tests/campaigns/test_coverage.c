@@ -60,7 +60,7 @@ static void simulate(const struct options *options, bool is_stratified, struct p
             scenario_parse(&many.cases[c].scenario, "job.yaml", JOB, strlen(JOB), &overrides),
             SCENARIO_OK);
     }
-    assert_int_equal(campaign_many_execute(&many, 0, 2, &events), CAMPAIGN_MANY_COMPLETE);
+    assert_int_equal(campaign_many_execute(&many, 2, &events), CAMPAIGN_MANY_COMPLETE);
     p->repetitions = options->repetitions;
     for (uint32_t c = 0; c < CONFIGURATIONS; c++) {
         p->runs[c] = calloc(n, sizeof(*p->runs[c]));

@@ -48,6 +48,12 @@ static void load(struct campaign_many *many, const struct setup *setup)
     results_text_release(&text);
 }
 
+static void execute_here(struct campaign_many *many)
+{
+    assert_int_equal(campaign_many_execute(many, 0, &(struct campaign_many_events){0}),
+                     CAMPAIGN_MANY_COMPLETE);
+}
+
 static void assert_same_values(const struct campaign_many_run *a, const struct campaign_many_run *b)
 {
     assert_true(a->ended && b->ended);
@@ -93,12 +99,12 @@ static void shared_runs_equal_separate_runs(void **state)
             assert_int_equal(separate.cases[i].differs_only_in_failure, i % setups[s].n_types != 0);
             separate.cases[i].differs_only_in_failure = false;
         }
-        assert_int_equal(campaign_many_execute(&shared, 0, 2, &events), CAMPAIGN_MANY_COMPLETE);
-        assert_int_equal(campaign_many_execute(&separate, 0, 2, &events), CAMPAIGN_MANY_COMPLETE);
-        assert_true(campaign_many_execute_here(&here, 0));
+        assert_int_equal(campaign_many_execute(&shared, 2, &events), CAMPAIGN_MANY_COMPLETE);
+        assert_int_equal(campaign_many_execute(&separate, 2, &events), CAMPAIGN_MANY_COMPLETE);
+        execute_here(&here);
         assert_same_records(&shared, &separate);
         assert_same_records(&here, &separate);
-        assert_true(campaign_many_execute_here(&unhashed, 0));
+        execute_here(&unhashed);
         for (uint32_t i = 0; i < unhashed.n_cases * RUNS; i++) {
             assert_same_values(&unhashed.runs[i], &separate.runs[i]);
         }
@@ -117,14 +123,14 @@ static void earlier_runs_without_a_failure_serve_as_twins(void **state)
         struct results_observation usual[RUNS];
         struct campaign_many all, later;
         load(&all, &(struct setup){faults[s], NULL, SCENARIO_FAILURE_COUNT});
-        assert_true(campaign_many_execute_here(&all, 0));
+        execute_here(&all);
         assert_int_equal(campaign_experiment_observe(&all, SCENARIO_FAILURE_NONE, usual), RUNS);
         for (uint32_t n_types = 1; n_types <= 3; n_types += 2) {
             load(&later, &(struct setup){faults[s], NULL, n_types});
             campaign_experiment_reuse(&later, usual, RUNS - 1);
             assert_int_equal(later.runs[0].twin.is_known, s == 0);
             assert_false(later.runs[RUNS - 1].twin.is_known);
-            assert_true(campaign_many_execute_here(&later, 0));
+            execute_here(&later);
             for (uint32_t i = 0; i < n_types * RUNS; i++) {
                 assert_same_values(&later.runs[i], &all.runs[i]);
             }
@@ -141,7 +147,7 @@ static void run_once(struct campaign_many *many, const struct campaign_experimen
     if (experiment->sequences == NULL) {
         many->seeds[0] = 7;
     }
-    assert_true(campaign_many_execute_here(many, 0));
+    execute_here(many);
 }
 
 static void a_sequence_equals_a_scenario_with_its_failures(void **state)
@@ -186,7 +192,9 @@ static void running_in_process_reports_a_lack_of_memory(void **state)
     struct campaign_many many;
     (void)state;
     load(&many, &setup);
-    assert_false(campaign_many_execute_here(&many, 1024));
+    many.memory_bytes = 1024;
+    execute_here(&many);
+    assert_int_equal(many.runs[0].error, CAMPAIGN_RUN_LACKS_MEMORY);
     campaign_many_release(&many);
 }
 

@@ -420,7 +420,8 @@ static void a_range_is_filtered_limited_and_drained(void **state)
     assert_u64(counts.ended, 1);
 
     counts = (struct range_counts){.drain_at = 4};
-    tasks.range = (struct campaign_range){.n = UINT64_MAX, .events = {&counts, has_enough, NULL}};
+    tasks.range = (struct campaign_range){.n = UINT64_MAX,
+                                          .events = {.context = &counts, .drain = has_enough}};
     assert_u64(campaign_pool_run(&options, &tasks, message, sizeof(message)), CAMPAIGN_DRAINED);
     assert_u64(counts.sum, 0 + 1 + 2 + 3);
 }

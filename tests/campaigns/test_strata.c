@@ -37,7 +37,7 @@ static void simulate(struct campaign_many *many, uint32_t cases, uint32_t runs)
             scenario_parse(&many->cases[i].scenario, "job.yaml", JOB, strlen(JOB), &overrides),
             SCENARIO_OK);
     }
-    assert_int_equal(campaign_many_execute(many, 0, 2, &events), CAMPAIGN_MANY_COMPLETE);
+    assert_int_equal(campaign_many_execute(many, 2, &events), CAMPAIGN_MANY_COMPLETE);
 }
 
 static void each_block_has_one_crash_in_each_stratum(void **state)

@@ -23,14 +23,14 @@ static void network_file_systems_are_known(void **state)
 
 static void items_name_point_replication_and_repeat(void **state)
 {
-    uint64_t item = sweep_item(19999, UINT32_MAX);
+    uint64_t item = campaign_item(19999, UINT32_MAX);
 
     (void)state;
-    assert_u64(sweep_item_point(item), 19999);
-    assert_u64(sweep_item_replication(item), UINT32_MAX);
-    assert_u64(sweep_item_point(item | SWEEP_REPEAT), 19999);
-    assert_u64(sweep_item_replication(item | SWEEP_REPEAT), UINT32_MAX);
-    assert_u64(item & SWEEP_REPEAT, 0);
+    assert_u64(campaign_item_cell(item), 19999);
+    assert_u64(campaign_item_replication(item), UINT32_MAX);
+    assert_u64(campaign_item_cell(item | CAMPAIGN_REPEAT), 19999);
+    assert_u64(campaign_item_replication(item | CAMPAIGN_REPEAT), UINT32_MAX);
+    assert_u64(item & CAMPAIGN_REPEAT, 0);
 }
 
 static const struct CMUnitTest tests[] = {

@@ -507,7 +507,7 @@ class Ends(SweepCase):
             self.assertEqual(states, {'done': 40})  # the worker was between two runs, or had ended
             os.remove(self.path('a.db'))
         self.assertEqual(process.returncode, 7, err)
-        self.assertIn('crashed: by signal 9', err)
+        self.assertIn('crashed: its process was killed by signal 9', err)
         self.assertIn('recoup run slow.yaml', err)
         self.assertEqual(states, {'done': 39, 'crashed': 1})
         self.assertEqual(self.ask("SELECT signal FROM plan WHERE state = 'crashed'"), [(9,)])
@@ -545,7 +545,7 @@ class Ends(SweepCase):
         self.write('both.yaml', BOTH % 'limits: {memory: 4 mb}')
         for workers, database in (('1', 'a.db'), ('2', 'b.db')):
             self.sweep('-j', workers, name='both.yaml', db=database, code=7,
-                       words=["the run exceeded the sweep's limit of 4 MiB",
+                       words=["the run exceeded its limit of 4 MiB",
                               'recoup run long.yaml', '1 crashed'])
             self.assertEqual(self.states(database), {'done': 1, 'crashed': 1})
         self.assertEqual(self.hash('a.db'), self.hash('b.db'))

@@ -19,12 +19,14 @@
 static enum advise_status execute_here(void *context, struct campaign_many *campaign)
 {
     struct fleet_source *source = context;
-    if (!campaign_many_execute_here(campaign, source->memory_bytes)) {
-        util_out_of_memory(); // the pool reports it for this job alone
-    }
+    campaign->memory_bytes = source->memory_bytes;
+    (void)campaign_many_execute(campaign, 0, &(struct campaign_many_events){0});
     for (uint64_t i = 0; i < (uint64_t)campaign->n_cases * campaign->n_seeds; i++) {
         const struct campaign_many_run *run = &campaign->runs[i];
         int64_t faultless_ns;
+        if (run->error == CAMPAIGN_RUN_LACKS_MEMORY) {
+            util_out_of_memory(); // the pool reports it for this job alone
+        }
         if (!run->ended ||
             (!source->has_fixes &&
              !results_record_cost(&run->record, RESULTS_COST_FAULTLESS, &faultless_ns))) {

@@ -79,11 +79,15 @@ struct campaign_pool_options {
     int (*fork_process)(void); // tests: instead of fork(); NULL: fork()
 };
 
-// How a command follows a campaign. Both functions may be NULL.
+// How a command follows its runs. Each function may be NULL.
 struct campaign_many_events {
     void *context;
     bool (*drain)(void *context);                                 // end soon
     void (*tick)(void *context, uint64_t ended, uint64_t wanted); // several times a second
+    // A sweep calls these in place of `tick`: with its progress about every second, and with
+    // anything that must stay visible, such as a crash.
+    void (*progress)(void *context, const char *line, int64_t now_ns);
+    void (*remark)(void *context, const char *line);
 };
 
 // The items 0 to n - 1, in this order, for a campaign that needs no order of its own.

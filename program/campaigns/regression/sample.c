@@ -126,7 +126,7 @@ static uint32_t check_run(const struct campaign_many_run *run, struct results_te
 
     if (!run->ended) {
         results_text_format(problems, "a run has no result: %s\n", run->failure);
-        return run->outside ? CAMPAIGN_CODE_OUTSIDE : CAMPAIGN_CODE_FAILED;
+        return run->error == CAMPAIGN_RUN_REJECTED ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_OUTSIDE;
     }
     if (run->record.facts.unexplained) {
         results_text_add(problems, "a run violates an invariant, which is a bug in Recoup\n");
@@ -188,7 +188,7 @@ uint32_t campaign_sample_run(struct campaign_sample *sample, const struct campai
     if (code != CAMPAIGN_CODE_DONE) {
         return code;
     }
-    switch (campaign_many_execute(&sample->many, 0, request->workers, request->events)) {
+    switch (campaign_many_execute(&sample->many, request->workers, request->events)) {
     case CAMPAIGN_MANY_COMPLETE:
         break;
     case CAMPAIGN_MANY_DRAINED:

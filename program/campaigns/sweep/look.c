@@ -11,6 +11,7 @@
 #include "models/version.h"
 #include "results/database/definition.h"
 #include "results/database/parts.h"
+#include "results/database/query.h"
 #include "util/units.h"
 
 #define LOOK_TRIALS 24u
@@ -23,7 +24,6 @@ struct sweep_trials {
     uint64_t wanted; // runs to choose from
     uint64_t begun;
     uint64_t ended;
-    uint64_t broken;
     int64_t wall_ns;
     int64_t until_ns;
     struct results_record records[LOOK_TRIALS];
@@ -55,65 +55,51 @@ static bool next_trial(void *context, uint64_t *item)
     return true;
 }
 
-static bool end_trial(void *context, uint64_t item, const struct campaign_outcome *outcome)
+static bool keep_trial(void *context, uint64_t item, struct campaign_many_run *run)
 {
     struct sweep_campaign *campaign = context;
     struct sweep_trials *t = campaign->trials;
-    struct campaign_reader reader = {outcome->bytes, outcome->size, 0, false};
-    const char *assertion = campaign_failed_assertion(outcome);
 
     (void)item;
-    if (assertion != NULL) {
-        return sweep_failed_with(campaign, assertion);
-    }
     t->ended++;
-    t->wall_ns += outcome->wall_ns;
-    if (outcome->end == CAMPAIGN_ANSWERED && campaign_reader_u32(&reader) == SWEEP_ANSWER_RECORD &&
-        results_record_read(&t->records[t->n_records], outcome->bytes + reader.next,
-                            outcome->size - reader.next)) {
-        t->n_records++;
-    } else {
-        t->broken++;
+    t->wall_ns += run->wall_ns;
+    if (run->ended) {
+        t->records[t->n_records++] = run->record;
+        return true;
     }
-    return true;
+    if (strstr(run->failure, ": assertion failed: ") != NULL) {
+        (void)sweep_fail(campaign, run->failure);
+    }
+    campaign_run_release(run);
+    return !campaign->outcome->failed;
 }
 
 static bool try_runs(struct sweep_campaign *campaign)
 {
-    struct campaign_pool_options options = {
-        .workers = 1, .ahead = 1, .item_wall_ns = campaign->sweep->wall_time_ns};
-    struct campaign_tasks tasks = {.context = campaign,
-                                   .start = sweep_work_start,
-                                   .work = sweep_work_run,
-                                   .end = sweep_work_end,
-                                   .next = next_trial,
-                                   .done = end_trial};
-    char message[512];
+    struct campaign_executor *executor = &campaign->executor;
 
-    sweep_work_workers(campaign, 1);
-    enum campaign_result result = campaign_pool_run(&options, &tasks, message, sizeof(message));
-    if (result == CAMPAIGN_OUTSIDE) {
-        return sweep_failed_with(campaign, message);
-    }
-    return result != CAMPAIGN_STOPPED;
+    sweep_prepare_executor(campaign, 1);
+    executor->pool.ahead = 1;
+    executor->next = next_trial;
+    executor->keep = keep_trial;
+    return campaign_execute(executor) == CAMPAIGN_OUTSIDE ? sweep_fail(campaign, executor->message)
+                                                          : !campaign->outcome->failed;
 }
 
-static int write_copies(struct results_database *database, const struct sweep_trials *t)
+static void write_copies(struct results_database *database, const struct sweep_trials *t)
 {
     static const struct results_execution execution = {"2025-01-31T12:34:56Z", 1, 1};
     struct results_writer writer;
-    int code = results_writer_init(&writer, database, "");
-    int released;
 
-    for (uint32_t i = 0; code == SQLITE_OK && i < t->n_records * LOOK_COPIES; i++) {
+    (void)results_writer_init(&writer, database, "");
+    for (uint32_t i = 0; i < t->n_records * LOOK_COPIES; i++) {
         char key[RESULTS_KEY_SIZE];
         struct results_place place = {key, 1, i, i};
 
         (void)snprintf(key, sizeof(key), "%032" PRIu32, i * UINT32_C(2654435761));
-        code = results_writer_add(&writer, &t->records[i % t->n_records], &place, &execution);
+        (void)results_writer_add(&writer, &t->records[i % t->n_records], &place, &execution);
     }
-    released = results_writer_release(&writer);
-    return code != SQLITE_OK ? code : released;
+    (void)results_writer_release(&writer);
 }
 
 // What runs and points take in the database: copies of the trial runs, written into one in memory.
@@ -131,33 +117,25 @@ static bool measure_bytes(struct sweep_campaign *campaign, struct estimate *esti
                                    " pragma_page_size()";
     const struct sweep_trials *t = campaign->trials;
     struct results_database memory;
-    int64_t before = 0;
-    int64_t after = 0;
-    int64_t summarized = 0;
-    int code = SQLITE_OK;
-    bool open = results_database_open(&memory, ":memory:", 0);
+    bool ok = results_database_open(&memory, ":memory:", 0);
 
-    if (open) {
-        code = results_database_execute(&memory, before_sql);
+    if (ok) {
+        results_script(&memory, before_sql);
+        const int64_t before = RESULTS_QUERY(&memory, size_sql);
+
+        write_copies(&memory, t);
+        results_script(&memory, plan_sql);
+        const int64_t after = RESULTS_QUERY(&memory, size_sql);
+
+        (void)results_database_summarize(&memory, 1);
+        estimate->point_bytes = (double)(RESULTS_QUERY(&memory, size_sql) - after);
+        estimate->bytes = (double)(after - before) / (double)(t->n_records * LOOK_COPIES);
+        estimate->base_bytes = (double)before;
+        ok = results_database_commit(&memory);
     }
-    code = open && code == SQLITE_OK ? results_database_number(&memory, size_sql, &before) : code;
-    code = open && code == SQLITE_OK ? write_copies(&memory, t) : code;
-    code = open && code == SQLITE_OK ? results_database_execute(&memory, plan_sql) : code;
-    code = open && code == SQLITE_OK ? results_database_number(&memory, size_sql, &after) : code;
-    code = open && code == SQLITE_OK ? results_database_summarize(&memory, 1) : code;
-    code =
-        open && code == SQLITE_OK ? results_database_number(&memory, size_sql, &summarized) : code;
-    if (code != SQLITE_OK) {
-        results_database_fail(&memory, code);
-    }
-    if (!open || code != SQLITE_OK) {
-        (void)sweep_failed_with(campaign, results_text_string(&memory.message));
-    }
+    ok = ok || sweep_fail(campaign, results_text_string(&memory.message));
     results_database_close(&memory);
-    estimate->bytes = (double)(after - before) / (double)(t->n_records * LOOK_COPIES);
-    estimate->point_bytes = (double)(summarized - after);
-    estimate->base_bytes = (double)before;
-    return open && code == SQLITE_OK;
+    return ok;
 }
 
 // From runs that the database holds, if they are many enough.
@@ -360,10 +338,9 @@ static bool imagine_plan(struct sweep_campaign *campaign)
                          results_text_string(&campaign->database.message));
         return false;
     }
-    if (code != SQLITE_OK) {
-        return sweep_failed(campaign, code);
-    }
-    return sweep_queue_imagine(campaign);
+    results_database_check(&campaign->database, code);
+    sweep_queue_imagine(campaign);
+    return sweep_check(campaign);
 }
 
 static bool open_if_there(struct sweep_campaign *campaign)
@@ -380,7 +357,7 @@ static bool open_if_there(struct sweep_campaign *campaign)
             return true;
         }
         campaign->outcome->refused = campaign->database.refused;
-        return sweep_failed_with(campaign, results_text_string(&campaign->database.message));
+        return sweep_fail(campaign, results_text_string(&campaign->database.message));
     }
     return true;
 }

@@ -2,21 +2,16 @@
 //
 // What the files of a sweep share. Internal to campaigns/.
 //
-// An item of the pool is a run: point, replication, and whether it is made a second time as a
-// check.
+// Each point is a cell of the executor.
 #ifndef RECOUP_CAMPAIGNS_SWEEP_PARTS_H
 #define RECOUP_CAMPAIGNS_SWEEP_PARTS_H
 
-#include "campaigns/pool/pool.h"
+#include "campaigns/executor.h"
 #include "campaigns/sweep/sweep.h"
 #include "results/database/writer.h"
 
-#define SWEEP_REPEAT (UINT64_C(1) << 63)
-#define SWEEP_CONTINUED (UINT64_C(1) << 62) // the next item has the same seed and setup
-#define SWEEP_GROUP_MAX 32u                 // items that follow each other in that way
+#define SWEEP_GROUP_MAX 32u // points whose runs of one seed go to one process
 #define SWEEP_SAMPLE_ONE_IN 100u
-
-enum sweep_answer { SWEEP_ANSWER_RECORD, SWEEP_ANSWER_ERROR }; // first number of a worker's reply
 
 struct sweep_run {
     int64_t row;       // in table `plan`
@@ -24,7 +19,6 @@ struct sweep_run {
     bool wanted : 1;   // to be run now, or running
     bool sample : 1;   // to be made twice
     bool repeated : 1; // it was
-    bool repeating : 1;
 };
 
 struct sweep_point_runs {
@@ -38,11 +32,19 @@ struct sweep_point_runs {
 
 struct sweep_step { // what the progress line says about a sweep of several parts
     uint32_t number, total;
-    const char *name;   // NULL before the first step
-    const char *detail; // may be NULL
+    const char *name; // NULL before the first step
+};
+
+struct sweep_scenario { // of a point, in a worker
+    struct scenario scenario;
+    uint32_t point;
+    uint64_t used; // when it last was, in runs; 0: it is not loaded
 };
 
 struct sweep_campaign {
+    struct campaign_executor executor;
+    struct sweep_scenario *scenarios; // that this worker has loaded last
+    uint64_t n_prepared;              // runs of this worker
     const struct campaign_sweep_options *options;
     const struct scenario_sweep *sweep;
     struct campaign_sweep_outcome *outcome;
@@ -56,8 +58,6 @@ struct sweep_campaign {
     int64_t began_ns; // of the transaction
     int lock;         // descriptor that holds it; -1: none
     bool network;     // the database lies on a network file system
-    uint32_t workers;
-    uint64_t memory_bytes; // that a run may take; 0: no limit
     struct sweep_point_runs *points;
     uint64_t *order; // items, the next first
     size_t n_order, capacity, next;
@@ -80,42 +80,27 @@ static inline uint32_t sweep_count_sensitivities(const struct campaign_sweep_opt
     return options->where == NULL ? options->sweep->n_sensitivities : 0;
 }
 
-static inline uint64_t sweep_item(uint32_t point, uint32_t replication)
-{
-    return (uint64_t)point << 32 | replication;
-}
-
-static inline uint32_t sweep_item_point(uint64_t item)
-{
-    return (uint32_t)((item & ~(SWEEP_REPEAT | SWEEP_CONTINUED)) >> 32);
-}
-
-static inline uint32_t sweep_item_replication(uint64_t item)
-{
-    return (uint32_t)item;
-}
-
-// sweep_lock.c: one sweep at a time writes to a database. False with a message.
+// lock.c: one sweep at a time writes to a database. False with a message.
 bool sweep_lock(struct sweep_campaign *campaign);
 void sweep_unlock(struct sweep_campaign *campaign);
 bool sweep_is_network(uint64_t file_system_type); // by Linux's magic number
 
-// sweep_queue.c: the runs in memory. False after a database error.
-bool sweep_queue_load(struct sweep_campaign *campaign);
+// queue.c: the runs in memory. Errors stay in the database's code.
+void sweep_queue_load(struct sweep_campaign *campaign);
 // The same without rows for what is not planned yet; without a database, too.
-bool sweep_queue_imagine(struct sweep_campaign *campaign);
+void sweep_queue_imagine(struct sweep_campaign *campaign);
 void sweep_queue_add(struct sweep_campaign *campaign, uint32_t point, uint32_t replication);
 void sweep_queue_repeat(struct sweep_campaign *campaign, uint64_t item);
 bool sweep_queue_next(struct sweep_campaign *campaign, uint64_t *item);
 // Frees the runs in memory, after which the campaign can load another sweep.
 void sweep_queue_release(struct sweep_campaign *campaign);
 // Reads the rows of one point from replication `from` on.
-bool sweep_queue_read_point(struct sweep_campaign *campaign, uint32_t point, uint32_t from);
+void sweep_queue_read_point(struct sweep_campaign *campaign, uint32_t point, uint32_t from);
 // The samples of what is done and was not repeated, and at least one run.
 void sweep_queue_samples(struct sweep_campaign *campaign);
 
-// sweep_stop.c: after a point's runs have all ended, whether it needs more. False after an error.
-bool sweep_stop_decide(struct sweep_campaign *campaign, uint32_t point);
+// stop.c: after a point's runs have all ended, plans more if it needs them.
+void sweep_stop_decide(struct sweep_campaign *campaign, uint32_t point);
 
 // sweep.c: plans a sweep and makes its missing runs. `runs` has the replications of each point, 0
 // for one to leave out; NULL plans all points as the sweep defines. False after an error.
@@ -129,28 +114,25 @@ void sweep_search_mark_start(const struct scenario_sweep *sweep, uint32_t *runs)
 // The number of axes that such a sweep varies.
 uint32_t sweep_search_count_steps(const struct scenario_sweep *sweep);
 
-// sweep_record.c: what runs and what has ended, into the database. False after an error.
-bool sweep_record_prepare(struct sweep_campaign *campaign);
-bool sweep_record_running(struct sweep_campaign *campaign, uint64_t item);
-bool sweep_record_end(struct sweep_campaign *campaign, uint64_t item,
-                      const struct campaign_outcome *outcome);
-bool sweep_record_commit(struct sweep_campaign *campaign);
-// The same where the transaction is old enough.
-bool sweep_record_commit_due(struct sweep_campaign *campaign);
+// record.c: writes what runs and what has ended. Errors stay in the database's code.
+void sweep_record_prepare(struct sweep_campaign *campaign);
+void sweep_record_running(struct sweep_campaign *campaign, uint64_t item);
+void sweep_record_end(struct sweep_campaign *campaign, uint64_t item,
+                      const struct campaign_many_run *result);
+void sweep_record_commit(struct sweep_campaign *campaign);
+// The same, if the transaction is old enough.
+void sweep_record_commit_due(struct sweep_campaign *campaign);
 void sweep_record_release(struct sweep_campaign *campaign);
-// Puts a database error into outcome->message. Always false.
-bool sweep_failed(struct sweep_campaign *campaign, int code);
-bool sweep_failed_with(struct sweep_campaign *campaign, const char *message);
+// Moves an error of the database into the outcome. Returns whether the sweep has not failed.
+bool sweep_check(struct sweep_campaign *campaign);
+// Ends the sweep with a message, unless it has one. Returns false.
+bool sweep_fail(struct sweep_campaign *campaign, const char *message);
 
-// sweep_work.c: the worker's side; the context of the tasks is the campaign.
-bool sweep_work_start(void *context, void **worker);
-void sweep_work_run(void *context, void *worker, uint64_t item, struct campaign_reply *reply);
-void sweep_work_end(void *context, void *worker);
+// work.c: readies the executor for the campaign's sweep, with one process per processor if
+// `workers` is 0. The caller adds `next` and `keep`.
+void sweep_prepare_executor(struct sweep_campaign *campaign, uint32_t workers);
 
-// For so many workers (0: one per processor).
-void sweep_work_workers(struct sweep_campaign *campaign, uint32_t workers);
-
-// sweep_progress.c
+// progress.c
 // The time until all wanted runs have ended, when what has ended took `elapsed_ns`: a run costs
 // what the runs of its point cost so far, or the mean of the other points where none has ended.
 // -1: nothing has ended yet.

@@ -16,23 +16,24 @@ void sweep_remark(struct sweep_campaign *campaign, const char *format, ...)
     char line[CAMPAIGN_ERRORS_MAX + 1024];
     va_list arguments;
 
-    if (campaign->options->remark == NULL) {
+    if (campaign->options->events.remark == NULL) {
         return;
     }
     va_start(arguments, format);
     (void)vsnprintf(line, sizeof(line), format, arguments);
     va_end(arguments);
-    campaign->options->remark(campaign->options->context, line);
+    campaign->options->events.remark(campaign->options->events.context, line);
 }
 
 void sweep_command(const struct sweep_campaign *campaign, uint64_t item, struct results_text *text)
 {
-    const struct scenario_point *point = &campaign->sweep->points[sweep_item_point(item)];
-    uint64_t seed = scenario_replication_seed(campaign->sweep, point, sweep_item_replication(item));
-    char command[4096];
+    const struct scenario_point *point = &campaign->sweep->points[campaign_item_cell(item)];
+    uint64_t seed =
+        scenario_replication_seed(campaign->sweep, point, campaign_item_replication(item));
 
-    (void)scenario_point_command(point, seed, command, sizeof(command));
-    results_text_format(text, "recoup %s", command);
+    results_text_add(text, "recoup ");
+    scenario_point_command(point, text);
+    results_text_format(text, " --seed %" PRIu64, seed);
 }
 
 int64_t sweep_eta_ns(const struct sweep_point_runs *points, uint32_t n_points, int64_t elapsed_ns)
@@ -84,7 +85,6 @@ void sweep_progress_begin_step(struct sweep_campaign *campaign, const char *name
 {
     campaign->step.number++;
     campaign->step.name = name;
-    campaign->step.detail = NULL;
 }
 
 // Each step counts its own runs from 0, so the line says which one it is.
@@ -97,8 +97,7 @@ static void say_step(const struct sweep_step *step, struct results_text *text)
     for (const char *at = step->name; *at != '\0'; at++) {
         results_text_bytes(text, *at == '-' ? " " : at, 1);
     }
-    results_text_format(text, "%s%s ", step->detail != NULL ? ", " : "",
-                        step->detail != NULL ? step->detail : "");
+    results_text_char(text, ' ');
 }
 
 void sweep_progress_say(struct sweep_campaign *campaign, int64_t now_ns, bool last)
@@ -107,7 +106,7 @@ void sweep_progress_say(struct sweep_campaign *campaign, int64_t now_ns, bool la
     uint64_t broken = states[RESULTS_PLAN_CRASHED] + states[RESULTS_PLAN_TIMEOUT];
     struct results_text text;
 
-    if (campaign->options->progress == NULL ||
+    if (campaign->options->events.progress == NULL ||
         (!last && now_ns - campaign->said_ns < PROGRESS_NS)) {
         return;
     }
@@ -128,6 +127,7 @@ void sweep_progress_say(struct sweep_campaign *campaign, int64_t now_ns, bool la
     if (states[RESULTS_PLAN_DIFFERS] > 0) {
         results_text_format(&text, ", %" PRIu64 " NOT DETERMINISTIC", states[RESULTS_PLAN_DIFFERS]);
     }
-    campaign->options->progress(campaign->options->context, results_text_string(&text), now_ns);
+    campaign->options->events.progress(campaign->options->events.context,
+                                       results_text_string(&text), now_ns);
     results_text_release(&text);
 }

@@ -10,6 +10,7 @@
 
 #include "campaigns/sweep/parts.h"
 #include "results/database/definition.h"
+#include "results/database/query.h"
 #include "util/allocate.h"
 #include "util/array.h"
 
@@ -32,19 +33,17 @@ static struct sweep_run *make_run(struct sweep_point_runs *point, uint32_t repli
     return &point->runs[replication];
 }
 
-bool sweep_queue_read_point(struct sweep_campaign *campaign, uint32_t index, uint32_t from)
+void sweep_queue_read_point(struct sweep_campaign *campaign, uint32_t index, uint32_t from)
 {
     struct sweep_point_runs *point = &campaign->points[index];
-    struct results_statement s;
-    int code;
-
     // By the key: --dry-run knows no row numbers.
-    results_statement_init(&s, campaign->database.connection,
-                           "SELECT plan.id, replication, state, repeated, attempts FROM plan"
-                           " JOIN point ON point.id = point_id WHERE point_key = ? AND"
-                           " replication >= ? ORDER BY replication");
-    results_statement_text(&s, campaign->plan.point_keys[index]);
-    results_statement_i64(&s, from);
+    struct results_statement s =
+        RESULTS_PREPARE(&campaign->database,
+                        "SELECT plan.id, replication, state, repeated, attempts FROM plan"
+                        " JOIN point ON point.id = point_id WHERE point_key = ? AND"
+                        " replication >= ? ORDER BY replication",
+                        campaign->plan.point_keys[index], from);
+
     while (results_statement_row(&s)) {
         uint32_t replication = (uint32_t)sqlite3_column_int64(s.statement, 1);
         struct sweep_run *run = make_run(point, replication);
@@ -61,8 +60,7 @@ bool sweep_queue_read_point(struct sweep_campaign *campaign, uint32_t index, uin
         point->wanted += run->wanted ? 1 : 0;
         campaign->outcome->states[state] += point->selected ? 1 : 0;
     }
-    code = results_statement_release(&s);
-    return code == SQLITE_OK || sweep_failed(campaign, code);
+    (void)results_statement_release(&s);
 }
 
 // --- the order -----------------------------------------------------------------------------------
@@ -82,8 +80,8 @@ static int compare(const void *a, const void *b)
     if (x->hash != y->hash) {
         return x->hash < y->hash ? -1 : 1;
     }
-    if (sweep_item_replication(x->item) != sweep_item_replication(y->item)) {
-        return sweep_item_replication(x->item) < sweep_item_replication(y->item) ? -1 : 1;
+    if (campaign_item_replication(x->item) != campaign_item_replication(y->item)) {
+        return campaign_item_replication(x->item) < campaign_item_replication(y->item) ? -1 : 1;
     }
     return x->item < y->item ? -1 : x->item > y->item;
 }
@@ -92,8 +90,8 @@ static uint64_t seed_of(const struct sweep_campaign *campaign, uint64_t item)
 {
     const struct scenario_sweep *sweep = campaign->sweep;
 
-    return scenario_replication_seed(sweep, &sweep->points[sweep_item_point(item)],
-                                     sweep_item_replication(item));
+    return scenario_replication_seed(sweep, &sweep->points[campaign_item_cell(item)],
+                                     campaign_item_replication(item));
 }
 
 static uint64_t find_group_size(const struct sweep_campaign *campaign, uint64_t n_runs)
@@ -115,21 +113,21 @@ static size_t collect(const struct sweep_campaign *campaign, uint64_t group_size
     for (uint32_t p = 0; p < campaign->sweep->n_points; p++) {
         if (campaign->points[p].wanted > 0) {
             points[n_points++] =
-                (struct ordered){campaign->sweep->points[p].setup, sweep_item(p, 0)};
+                (struct ordered){campaign->sweep->points[p].setup, campaign_item(p, 0)};
         }
     }
     qsort(points, n_points, sizeof(*points), compare);
     for (uint32_t i = 0, first = 0; i < n_points; i++) {
-        const uint32_t p = sweep_item_point(points[i].item);
+        const uint32_t p = campaign_item_cell(points[i].item);
         const struct sweep_point_runs *point = &campaign->points[p];
 
         first = points[i].hash == points[first].hash && i - first < group_size ? first : i;
         uint64_t key =
-            results_key_bits(campaign->plan.point_keys[sweep_item_point(points[first].item)]);
+            results_key_bits(campaign->plan.point_keys[campaign_item_cell(points[first].item)]);
         for (uint32_t r = 0; r < point->n; r++) {
             if (point->runs[r].wanted) {
                 out[n].hash = scramble(key + (r / QUEUE_BLOCK + 1) * UINT64_C(0x9e3779b97f4a7c15));
-                out[n].item = sweep_item(p, r);
+                out[n].item = campaign_item(p, r);
                 n++;
             }
         }
@@ -154,7 +152,7 @@ static void put_in_order(struct sweep_campaign *campaign)
         bool is_continued = i + 1 < campaign->n_order && all[i + 1].hash == all[i].hash &&
                             seed_of(campaign, all[i + 1].item) == seed_of(campaign, all[i].item);
 
-        campaign->order[i] = all[i].item | (is_continued ? SWEEP_CONTINUED : 0);
+        campaign->order[i] = all[i].item | (is_continued ? CAMPAIGN_CONTINUED : 0);
     }
     campaign->total = campaign->n_order;
     free(all);
@@ -184,7 +182,7 @@ static void imagine_point(struct sweep_campaign *campaign, uint32_t index)
     }
 }
 
-static bool load_points(struct sweep_campaign *campaign, bool imagine)
+static void load_points(struct sweep_campaign *campaign, bool imagine)
 {
     const struct scenario_sweep *sweep = campaign->sweep;
     uint32_t stored = 0;
@@ -204,25 +202,24 @@ static bool load_points(struct sweep_campaign *campaign, bool imagine)
         campaign->points[p].selected =
             campaign->options->where == NULL ||
             scenario_where_holds(campaign->options->where, &sweep->points[p]);
-        if (campaign->database.connection != NULL && !sweep_queue_read_point(campaign, p, 0)) {
-            return false;
+        if (campaign->database.connection != NULL) {
+            sweep_queue_read_point(campaign, p, 0);
         }
         if (imagine) {
             imagine_point(campaign, p);
         }
     }
     put_in_order(campaign);
-    return true;
 }
 
-bool sweep_queue_load(struct sweep_campaign *campaign)
+void sweep_queue_load(struct sweep_campaign *campaign)
 {
-    return load_points(campaign, false);
+    load_points(campaign, false);
 }
 
-bool sweep_queue_imagine(struct sweep_campaign *campaign)
+void sweep_queue_imagine(struct sweep_campaign *campaign)
 {
-    return load_points(campaign, true);
+    load_points(campaign, true);
 }
 
 void sweep_queue_release(struct sweep_campaign *campaign)
@@ -245,14 +242,14 @@ void sweep_queue_release(struct sweep_campaign *campaign)
 void sweep_queue_add(struct sweep_campaign *campaign, uint32_t point, uint32_t replication)
 {
     UTIL_ARRAY_RESERVE(campaign->order, campaign->capacity, campaign->n_order + 1);
-    campaign->order[campaign->n_order++] = sweep_item(point, replication);
+    campaign->order[campaign->n_order++] = campaign_item(point, replication);
     campaign->total++;
 }
 
 void sweep_queue_repeat(struct sweep_campaign *campaign, uint64_t item)
 {
     UTIL_ARRAY_RESERVE(campaign->repeats, campaign->repeats_capacity, campaign->n_repeats + 1);
-    campaign->repeats[campaign->n_repeats++] = (item & ~SWEEP_CONTINUED) | SWEEP_REPEAT;
+    campaign->repeats[campaign->n_repeats++] = (item & ~CAMPAIGN_CONTINUED) | CAMPAIGN_REPEAT;
 }
 
 bool sweep_queue_next(struct sweep_campaign *campaign, uint64_t *item)
@@ -291,11 +288,11 @@ void sweep_queue_samples(struct sweep_campaign *campaign)
             run->sample = (run->wanted || done) && is_sample(campaign, p, r);
             any = any || run->sample || run->repeated;
             if (run->sample && done && !run->repeated) {
-                sweep_queue_repeat(campaign, sweep_item(p, r));
+                sweep_queue_repeat(campaign, campaign_item(p, r));
             }
             if (least == NULL && (run->wanted || done)) {
                 least = run;
-                least_item = sweep_item(p, r);
+                least_item = campaign_item(p, r);
             }
         }
     }

@@ -10,6 +10,7 @@
 
 #include "campaigns/sweep/parts.h"
 #include "results/database/definition.h"
+#include "results/database/query.h"
 #include "results/recommend/choice/tradeoff.h"
 #include "util/allocate.h"
 
@@ -49,7 +50,8 @@ static bool choose_centers(struct sweep_campaign *campaign, uint32_t step, struc
         }
     }
     survey_release(&survey);
-    return code == SQLITE_OK || sweep_failed(campaign, code);
+    results_database_check(&campaign->database, code);
+    return sweep_check(campaign);
 }
 
 // Every point has the same runs, so that a configuration has one figure in all tables.

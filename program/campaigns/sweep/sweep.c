@@ -9,43 +9,51 @@
 #include "campaigns/sweep/parts.h"
 #include "models/version.h"
 #include "results/database/parts.h"
+#include "results/database/query.h"
 #include "results/recommend/choice/study.h"
 #include "results/recommend/store_decision.h"
 #include "util/allocate.h"
 
-// --- what the pool asks for ----------------------------------------------------------------------
+// --- what the executor asks for ------------------------------------------------------------------
 
 static bool next_item(void *context, uint64_t *item)
 {
     struct sweep_campaign *campaign = context;
 
-    return !campaign->outcome->failed && sweep_queue_next(campaign, item) &&
-           sweep_record_running(campaign, *item);
+    if (campaign->outcome->failed || !sweep_queue_next(campaign, item)) {
+        return false;
+    }
+    sweep_record_running(campaign, *item);
+    return sweep_check(campaign);
 }
 
-static bool end_item(void *context, uint64_t item, const struct campaign_outcome *outcome)
+static bool keep(void *context, uint64_t item, struct campaign_many_run *run)
 {
     struct sweep_campaign *campaign = context;
 
-    return !campaign->outcome->failed && sweep_record_end(campaign, item, outcome);
+    if (!campaign->outcome->failed) {
+        sweep_record_end(campaign, item, run);
+    }
+    campaign_run_release(run);
+    return sweep_check(campaign);
 }
 
 static void tick(void *context, int64_t now_ns)
 {
     struct sweep_campaign *campaign = context;
 
-    // What has ended is not kept waiting by a run that takes long. An error here is met again.
-    (void)(campaign->outcome->failed || sweep_record_commit_due(campaign));
+    // A run that takes long must not keep those that have ended from the file.
+    sweep_record_commit_due(campaign);
+    (void)sweep_check(campaign);
     sweep_progress_say(campaign, now_ns, false);
 }
 
 static bool drain(void *context)
 {
     const struct sweep_campaign *campaign = context;
+    const struct campaign_many_events *events = &campaign->options->events;
 
-    return campaign->outcome->failed ||
-           (campaign->options->interrupted != NULL &&
-            campaign->options->interrupted(campaign->options->context));
+    return campaign->outcome->failed || (events->drain != NULL && events->drain(events->context));
 }
 
 static void said(void *context, uint64_t process, const char *text)
@@ -53,81 +61,60 @@ static void said(void *context, uint64_t process, const char *text)
     sweep_remark(context, "process %" PRIu64 " printed: %s", process, text);
 }
 
-static bool work_off(struct sweep_campaign *campaign)
+static bool make_runs(struct sweep_campaign *campaign)
 {
-    struct campaign_pool_options options = {.item_wall_ns = campaign->sweep->wall_time_ns,
-                                            .chain_bit = SWEEP_CONTINUED};
-    struct campaign_tasks tasks = {.context = campaign,
-                                   .start = sweep_work_start,
-                                   .work = sweep_work_run,
-                                   .end = sweep_work_end,
-                                   .next = next_item,
-                                   .done = end_item,
-                                   .tick = tick,
-                                   .drain = drain,
-                                   .said = said};
-    char message[512];
-    enum campaign_result result;
+    struct campaign_executor *executor = &campaign->executor;
 
-    sweep_work_workers(campaign, campaign->options->workers);
-    options.workers = campaign->workers;
-    result = campaign_pool_run(&options, &tasks, message, sizeof(message));
-    if (result == CAMPAIGN_OUTSIDE) {
-        campaign->outcome->failed = true;
-        results_text_add(&campaign->outcome->message, message);
-    } else if (message[0] != '\0') {
-        sweep_remark(campaign, "%s", message);
-    }
-    campaign->outcome->drained = campaign->outcome->drained || result == CAMPAIGN_DRAINED;
-    return !campaign->outcome->failed && sweep_record_commit(campaign);
-}
-
-static bool work_off_all(struct sweep_campaign *campaign)
-{
     if (campaign->exhausted > 0) {
         sweep_remark(campaign,
-                     "skipped runs: %" PRIu64 ", because they were already tried %u "
-                     "times",
+                     "skipped runs: %" PRIu64 ", because they were already tried %u times",
                      campaign->exhausted, CAMPAIGN_ATTEMPTS_MAX);
     }
     campaign->started_ns = campaign->said_ns = campaign_clock_ns();
-    bool ok = work_off(campaign);
+    sweep_prepare_executor(campaign, campaign->options->workers);
+    executor->next = next_item;
+    executor->keep = keep;
+    executor->tick = tick;
+    executor->drain = drain;
+    executor->said = said;
+    const enum campaign_result result = campaign_execute(executor);
 
+    if (result == CAMPAIGN_OUTSIDE) {
+        (void)sweep_fail(campaign, executor->message);
+    } else if (executor->message[0] != '\0') {
+        sweep_remark(campaign, "%s", executor->message);
+    }
+    campaign->outcome->drained |= result == CAMPAIGN_DRAINED;
+    sweep_record_commit(campaign);
     if (campaign->ended > 0) {
         sweep_progress_say(campaign, campaign_clock_ns(), true);
     }
-    return ok;
+    return sweep_check(campaign);
 }
 
 // --- before and after ----------------------------------------------------------------------------
 
-static bool execute(struct sweep_campaign *campaign, const char *sql)
-{
-    int code = results_database_execute(&campaign->database, sql);
-
-    return code == SQLITE_OK ? true : sweep_failed(campaign, code);
-}
-
 static bool open_database(struct sweep_campaign *campaign)
 {
     const char *path = campaign->options->database;
+    struct results_database *database = &campaign->database;
 
     if (path != NULL && !sweep_lock(campaign)) {
         campaign->outcome->failed = true;
         return false;
     }
-    if (!results_database_open(&campaign->database,
+    if (!results_database_open(database,
                                path != NULL ? path : ":memory:", RESULTS_DATABASE_WAIT_MS)) {
-        campaign->outcome->refused = campaign->database.refused;
-        (void)sweep_failed_with(campaign, results_text_string(&campaign->database.message));
-        return false;
+        campaign->outcome->refused = database->refused;
+        return sweep_fail(campaign, results_text_string(&database->message));
     }
     // Write-ahead logging needs memory shared between processes, which a network does not give.
-    return execute(campaign, campaign->network
+    results_script(database, campaign->network
                                  ? "PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = TRUNCATE"
-                                 : "PRAGMA journal_mode = WAL") &&
-           execute(campaign, "PRAGMA synchronous = NORMAL; PRAGMA cache_size = -65536;"
+                                 : "PRAGMA journal_mode = WAL");
+    results_script(database, "PRAGMA synchronous = NORMAL; PRAGMA cache_size = -65536;"
                              "PRAGMA wal_autocheckpoint = 16000");
+    return sweep_check(campaign);
 }
 
 // `runs` is as for sweep_run_one.
@@ -158,96 +145,68 @@ static bool write_plan(struct sweep_campaign *campaign, const struct scenario_sw
     return false;
 }
 
-// Points whose runs have all ended before, but not so that a decision about more was written down.
-static bool decide_all(struct sweep_campaign *campaign)
+// An earlier invocation can have ended between the last run of a point and the decision on more.
+static void decide_all(struct sweep_campaign *campaign)
 {
-    if (!campaign->sweep->replications.until) {
-        return true;
-    }
-    if (!execute(campaign, "BEGIN IMMEDIATE")) {
-        return false;
-    }
+    results_script(&campaign->database, "BEGIN IMMEDIATE");
     for (uint32_t p = 0; p < campaign->sweep->n_points; p++) {
-        if (campaign->points[p].selected && campaign->points[p].wanted == 0 &&
-            campaign->points[p].n > 0 && !sweep_stop_decide(campaign, p)) {
-            return false;
+        if (campaign->points[p].selected && campaign->points[p].wanted == 0) {
+            sweep_stop_decide(campaign, p);
         }
     }
-    return execute(campaign, "COMMIT");
+    results_script(&campaign->database, "COMMIT");
 }
 
 // Statistics of the points that have more runs than their statistics know of.
-static bool summarize(struct sweep_campaign *campaign)
+static void summarize(struct sweep_campaign *campaign)
 {
-    struct results_statement s;
-    int code = SQLITE_OK;
-    int released;
+    struct results_statement s =
+        RESULTS_PREPARE(&campaign->database,
+                        "SELECT point_id FROM run JOIN point ON point.id = point_id"
+                        " WHERE sweep_id = ? GROUP BY point_id HAVING count(*) <> coalesce("
+                        "(SELECT max(summary.n) FROM summary WHERE summary.point_id ="
+                        " run.point_id AND metric = 'makespan'), 0)",
+                        campaign->plan.sweep_id);
 
-    results_statement_init(&s, campaign->database.connection,
-                           "SELECT point_id FROM run JOIN point ON point.id = point_id"
-                           " WHERE sweep_id = ? GROUP BY point_id HAVING count(*) <> coalesce("
-                           "(SELECT max(summary.n) FROM summary WHERE summary.point_id ="
-                           " run.point_id AND metric = 'makespan'), 0)");
-    results_statement_i64(&s, campaign->plan.sweep_id);
-    while (code == SQLITE_OK && results_statement_row(&s)) {
-        code =
-            results_database_summarize(&campaign->database, sqlite3_column_int64(s.statement, 0));
+    while (results_statement_row(&s)) {
+        (void)results_database_summarize(&campaign->database, sqlite3_column_int64(s.statement, 0));
     }
-    released = results_statement_release(&s);
-    code = code != SQLITE_OK ? code : released;
-    return code == SQLITE_OK ? true : sweep_failed(campaign, code);
+    (void)results_statement_release(&s);
 }
 
-static bool count_bugs(struct sweep_campaign *campaign)
+static void count_bad_runs(struct sweep_campaign *campaign)
 {
-    struct results_statement s;
-    int code;
+    struct campaign_sweep_outcome *outcome = campaign->outcome;
 
-    results_statement_init(&s, campaign->database.connection,
-                           "SELECT count(DISTINCT run_id) FROM finding JOIN run ON run.id = run_id"
-                           " JOIN point ON point.id = point_id WHERE hazard IS NULL AND"
-                           " sweep_id = ?");
-    results_statement_i64(&s, campaign->plan.sweep_id);
-    if (results_statement_row(&s)) {
-        campaign->outcome->bugs += (uint64_t)sqlite3_column_int64(s.statement, 0);
-    }
-    code = results_statement_release(&s);
-    return code == SQLITE_OK ? true : sweep_failed(campaign, code);
-}
-
-static bool count_wrong_output(struct sweep_campaign *campaign)
-{
-    struct results_statement s;
-    int code = SQLITE_OK;
-
-    for (uint32_t p = 0; code == SQLITE_OK && p < campaign->sweep->n_points; p++) {
-        if (!campaign->points[p].selected) {
-            continue;
+    outcome->bugs += (uint64_t)RESULTS_QUERY(
+        &campaign->database,
+        "SELECT count(DISTINCT run_id) FROM finding JOIN run ON run.id = run_id"
+        " JOIN point ON point.id = point_id WHERE hazard IS NULL AND sweep_id = ?",
+        campaign->plan.sweep_id);
+    for (uint32_t p = 0; p < campaign->sweep->n_points; p++) {
+        if (campaign->points[p].selected) {
+            outcome->wrong += (uint64_t)RESULTS_QUERY(
+                &campaign->database,
+                "SELECT count(*) FROM plan JOIN run USING (run_key) WHERE plan.point_id = ? AND"
+                " plan.state = 'done' AND job_outcome = 'wrong-output'",
+                campaign->plan.point_ids[p]);
         }
-        results_statement_init(&s, campaign->database.connection,
-                               "SELECT count(*) FROM plan JOIN run USING (run_key) WHERE"
-                               " plan.point_id = ? AND plan.state = 'done' AND"
-                               " job_outcome = 'wrong-output'");
-        results_statement_i64(&s, campaign->plan.point_ids[p]);
-        if (results_statement_row(&s)) {
-            campaign->outcome->wrong += (uint64_t)sqlite3_column_int64(s.statement, 0);
-        }
-        code = results_statement_release(&s);
     }
-    return code == SQLITE_OK ? true : sweep_failed(campaign, code);
 }
 
-// After a drain: what was handed out and not begun is planned again.
+// After a drain, what was handed out and not begun is planned again.
 static bool finish(struct sweep_campaign *campaign)
 {
-    bool ok = sweep_record_commit(campaign) && execute(campaign, "BEGIN IMMEDIATE") &&
-              execute(campaign, "UPDATE plan SET state = 'planned' WHERE state = 'running'");
+    uint64_t *states = campaign->outcome->states;
 
-    campaign->outcome->states[RESULTS_PLAN_PLANNED] +=
-        campaign->outcome->states[RESULTS_PLAN_RUNNING];
-    campaign->outcome->states[RESULTS_PLAN_RUNNING] = 0;
-    return ok && summarize(campaign) && execute(campaign, "COMMIT") && count_bugs(campaign) &&
-           count_wrong_output(campaign);
+    results_script(&campaign->database,
+                   "BEGIN IMMEDIATE; UPDATE plan SET state = 'planned' WHERE state = 'running'");
+    states[RESULTS_PLAN_PLANNED] += states[RESULTS_PLAN_RUNNING];
+    states[RESULTS_PLAN_RUNNING] = 0;
+    summarize(campaign);
+    results_script(&campaign->database, "COMMIT");
+    count_bad_runs(campaign);
+    return sweep_check(campaign);
 }
 
 static int store_results(struct sweep_campaign *campaign, const struct survey *survey,
@@ -284,7 +243,8 @@ static bool deliver(struct sweep_campaign *campaign, int64_t sweep_id)
     }
     study_release(&study);
     survey_release(&survey);
-    return code == SQLITE_OK || sweep_failed(campaign, code);
+    results_database_check(&campaign->database, code);
+    return sweep_check(campaign);
 }
 
 static void close_all(struct sweep_campaign *campaign)
@@ -306,15 +266,19 @@ static void close_all(struct sweep_campaign *campaign)
 bool sweep_run_one(struct sweep_campaign *campaign, const struct scenario_sweep *sweep,
                    const uint32_t *runs)
 {
-    if (!write_plan(campaign, sweep, runs) || !sweep_queue_load(campaign)) {
+    if (!write_plan(campaign, sweep, runs)) {
         return false;
     }
+    sweep_queue_load(campaign);
     // Runs in memory have no fingerprint that a repetition could be compared with.
     if (campaign->options->database != NULL) {
         sweep_queue_samples(campaign);
     }
-    return (campaign->prepared || sweep_record_prepare(campaign)) && decide_all(campaign) &&
-           work_off_all(campaign) && finish(campaign);
+    sweep_record_prepare(campaign);
+    if (sweep->replications.until) {
+        decide_all(campaign);
+    }
+    return sweep_check(campaign) && make_runs(campaign) && finish(campaign);
 }
 
 // A database that holds other sensitivity sweeps must be refused before the main sweep changes it.
@@ -340,8 +304,9 @@ static bool match_sensitivities(struct sweep_campaign *campaign)
         campaign->outcome->refused = true;
         results_text_add(&campaign->outcome->message, results_text_string(&database->message));
     }
-    return matches &&
-           (code == SQLITE_OK ? execute(campaign, "ROLLBACK") : sweep_failed(campaign, code));
+    results_database_check(database, code);
+    results_script(database, "ROLLBACK");
+    return matches && sweep_check(campaign);
 }
 
 // Plans the sweep and its sensitivity sweeps before any run, so that a reader knows what is missing

@@ -8,6 +8,7 @@
 
 #include "campaigns/cache.h"
 #include "campaigns/counter.h"
+#include "campaigns/pool/pool.h"
 #include "results/database/plan.h"
 #include "results/recommend/choice/study.h"
 #include "util/page.h"
@@ -23,19 +24,14 @@ struct campaign_sweep_options {
     uint32_t workers;                   // 0: one per processor
     uint32_t shard, shards;             // 1 of 1: all
     enum results_plan_state retry;      // runs that ended so are run again; NOT_MINE: none
-    // True once the sweep is to end after what runs. May be NULL.
-    bool (*interrupted)(void *context);
-    // A line about the progress, about every second: `now_ns` is the monotonic clock. May be NULL.
-    void (*progress)(void *context, const char *line, int64_t now_ns);
-    // A remark that is to be seen: a warning, a crash. May be NULL.
-    void (*remark)(void *context, const char *line);
+    struct campaign_many_events events;
     // Receives the results and their decision before it is stored, unless there is no run. It may
     // add the advice, or set `is_interrupted` if it could not finish its own work, and must then
     // decide again. Returns a SQLite code. May be NULL.
     int (*finished)(void *context, struct survey *survey, struct study *study);
     struct campaign_cache *cache;         // of the runs that the caller has made; may be NULL
     struct campaign_counter *simulations; // may be NULL
-    void *context;
+    void *context;                        // of `finished`
 };
 
 struct campaign_sweep_outcome {
@@ -44,7 +40,7 @@ struct campaign_sweep_outcome {
     uint64_t repeated;                    // runs made twice, as a check
     uint64_t bugs;                        // runs with a finding that no policy explains
     uint64_t wrong;                       // runs in the state DONE that have wrong output
-    bool drained;                         // interrupted() said so
+    bool drained;                         // the events said so
     bool refused;                         // the database holds another sweep: nothing ran
     bool failed;                          // the outside world: see `message`
     struct results_text message;          // what went wrong and what to do

@@ -174,34 +174,23 @@ static void insert_point(struct results_plan *plan, struct results_database *dat
 {
     const struct scenario_point *point = &plan->sweep->points[i];
     struct scenario scenario;
-    char command[4096];
-    char *text = NULL;
-    int error = scenario_point_load(plan->sweep, point, 0, &scenario);
 
-    if (error == SCENARIO_OK) {
-        text = results_without_seed(scenario.canonical);
-    }
-    if (error == SCENARIO_OK &&
-        scenario_point_command(point, UINT64_MAX, command, sizeof(command)) < sizeof(command)) {
-        size_t size = strlen(command); // "... --seed N": the number is the run's
+    if (scenario_or_exit(scenario_point_load(plan->sweep, point, 0, &scenario)) == SCENARIO_OK) {
+        char *text = results_without_seed(scenario.canonical);
+        struct results_text command = {0};
 
-        while (size > 0 && command[size - 1] != ' ') {
-            size--;
-        }
-        command[size >= 8 ? size - 8 : 0] = '\0';
-    } else {
-        command[0] = '\0';
-    }
-    if (error == SCENARIO_OK) {
+        scenario_point_command(point, &command);
         RESULTS_EXECUTE(s, plan->point_keys[i], plan->sweep_id, point->label,
-                        results_scenario_profile(&scenario), text, i, command);
-    } else if (scenario.n_errors > 0) {
+                        results_scenario_profile(&scenario), text, i,
+                        results_text_string(&command));
+        plan->point_ids[i] = sqlite3_last_insert_rowid(database->connection);
+        results_text_release(&command);
+        free(text);
+    } else {
         results_text_format(&database->message, "%s: %s", point->label, scenario.errors[0].text);
+        results_database_check(database, SQLITE_ABORT);
     }
-    free(text);
     scenario_release(&scenario);
-    plan->point_ids[i] = sqlite3_last_insert_rowid(database->connection);
-    results_database_check(database, error == SCENARIO_OK ? SQLITE_OK : SQLITE_NOMEM);
 }
 
 // Sets `*has_grown` if a point is new.

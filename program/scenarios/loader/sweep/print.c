@@ -2,9 +2,9 @@
 //
 // A sweep before it runs: axes, points, and the command that repeats one.
 #include <inttypes.h>
-#include <string.h>
 
 #include "scenarios/loader/sweep/parts.h"
+#include "util/shell.h"
 #include "util/table.h"
 
 #define VALUES_SHOWN 12u // then "..." and the last
@@ -40,55 +40,12 @@ void scenario_sweep_print_axes(const struct scenario_sweep *sweep, struct result
     results_text_release(&text);
 }
 
-// --- the command ---------------------------------------------------------------------------------
-
-struct output {
-    char *text;
-    size_t size, wanted;
-};
-
-static void put(struct output *out, const char *text)
+void scenario_point_command(const struct scenario_point *point, struct results_text *text)
 {
-    for (; *text != '\0'; text++, out->wanted++) {
-        if (out->wanted + 1 < out->size) {
-            out->text[out->wanted] = *text;
-        }
-    }
-}
-
-// Between quotes unless a shell reads the word as it is.
-static void put_word(struct output *out, const char *word)
-{
-    static const char safe[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-                               "_-./=:,@%+";
-    if (word[0] != '\0' && word[strspn(word, safe)] == '\0') {
-        put(out, word);
-        return;
-    }
-    put(out, "'");
-    for (; *word != '\0'; word++) {
-        const char letter[2] = {*word, '\0'};
-        put(out, *word == '\'' ? "'\\''" : letter);
-    }
-    put(out, "'");
-}
-
-size_t scenario_point_command(const struct scenario_point *point, uint64_t seed, char *text,
-                              size_t size)
-{
-    struct output out = {text, size, 0};
-    char number[24];
-    put(&out, "run ");
-    put_word(&out, point->scenario);
+    results_text_add(text, "run ");
+    results_shell_word(text, point->scenario);
     for (uint32_t i = 0; i < point->n_sets; i++) {
-        put(&out, " --set ");
-        put_word(&out, point->sets[i]);
+        results_text_add(text, " --set ");
+        results_shell_word(text, point->sets[i]);
     }
-    (void)snprintf(number, sizeof(number), "%" PRIu64, seed);
-    put(&out, " --seed ");
-    put(&out, number);
-    if (size > 0) {
-        text[out.wanted < size ? out.wanted : size - 1] = '\0';
-    }
-    return out.wanted;
 }

@@ -270,10 +270,8 @@ size_t scenario_point_excluded_text(const struct scenario_sweep *sweep,
 
 // One line per axis: name, path, number of values, the values.
 void scenario_sweep_print_axes(const struct scenario_sweep *sweep, struct results_text *out);
-// The command that runs one point with one seed, without "recoup": "run a.yaml --set 'x=1 s'
-// --seed 7". Quoted for a shell. Terminated; returns the length that was wanted.
-size_t scenario_point_command(const struct scenario_point *point, uint64_t seed, char *text,
-                              size_t size);
+// Appends the command that runs a point, quoted for a shell, without "recoup" and the seed.
+void scenario_point_command(const struct scenario_point *point, struct results_text *text);
 
 // Every key of a sweep file: as text, as docs/reference/sweep.md, as the JSON Schema
 // scenarios/sweep-schema.json (`recoup list sweep`). 0 or -1.

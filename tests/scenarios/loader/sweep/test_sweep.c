@@ -294,7 +294,7 @@ static void SinglePoints(void **state)
 static void WithoutAxesThereIsOnePoint(void **state)
 {
     struct scenario_sweep s;
-    char text[512];
+    struct results_text text = {0};
     char expected[512];
     const char *quote; // where the project lies in a folder whose name has blanks
     (void)state;
@@ -302,10 +302,11 @@ static void WithoutAxesThereIsOnePoint(void **state)
     assert_u64(s.n_points, 1);
     assert_text(s.points[0].label, "all");
     assert_u64(s.points[0].n_sets, 0);
-    (void)scenario_point_command(&s.points[0], 9, text, sizeof(text));
-    quote = text[4] == '\'' ? "'" : "";
-    (void)snprintf(expected, sizeof(expected), "run %s" SWEEPS "job.yaml%s --seed 9", quote, quote);
-    assert_text(text, expected);
+    scenario_point_command(&s.points[0], &text);
+    quote = text.data[4] == '\'' ? "'" : "";
+    (void)snprintf(expected, sizeof(expected), "run %s" SWEEPS "job.yaml%s", quote, quote);
+    assert_text(results_text_string(&text), expected);
+    results_text_release(&text);
     scenario_sweep_release(&s);
 }
 
@@ -369,19 +370,12 @@ static void CommandsAreQuotedForAShell(void **state)
 {
     const char *const sets[] = {"a=1", "b=it's {x: 1}", "c="};
     struct scenario_point point = {.scenario = "my file.yaml", .sets = sets, .n_sets = 3};
-    char text[256];
+    struct results_text text = {0};
     (void)state;
-    size_t wanted = scenario_point_command(&point, UINT64_C(9223372036854775807), text, 256);
-    assert_text(text, "run 'my file.yaml' --set a=1 --set 'b=it'\\''s {x: 1}' --set c= "
-                      "--seed 9223372036854775807");
-    assert_u64(wanted, strlen(text));
-    for (size_t size = 0; size <= wanted; size++) {
-        memset(text, '#', sizeof(text));
-        assert_u64(scenario_point_command(&point, UINT64_C(9223372036854775807), text, size),
-                   wanted);
-        assert_true(text[size] == '#');
-        assert_true(size == 0 || strlen(text) == size - 1);
-    }
+    scenario_point_command(&point, &text);
+    assert_text(results_text_string(&text),
+                "run 'my file.yaml' --set a=1 --set 'b=it'\\''s {x: 1}' --set c=");
+    results_text_release(&text);
 }
 
 // --- what may change meanwhile -------------------------------------------------------------------
