@@ -70,8 +70,8 @@ HARMFUL = ('high-availability.type: zookeeper\nexecution.batch.job-recovery.enab
 VOLATILE_TEXT = re.compile(r'(?<=digest)\W+[0-9a-f]{16}|(?<=commit)\W+[0-9a-f]{12}(-dirty)?'
                            r'|\d{4}-\d\d-\d\d[T ]\d\d:\d\d\S*|simulated \d+ runs in all'
                            r'|"(wall|elapsed|cpu)_ns": \d+|^recoup: .* of \d+ runs.*\n', re.M)
-VOLATILE_TABLES = {'execution', 'build', 'info'}
-VOLATILE_COLUMNS = {'id', 'run_id', 'source_digest', 'resume_command', 'modified_ns'}
+VOLATILE_TABLES = {'execution', 'build', 'info', 'trial', 'fleet_runs'}
+VOLATILE_COLUMNS = {'id', 'run_id', 'source_digest', 'resume_command', 'modified_ns', 'fleet_key'}
 
 
 class Case(NamedTuple):
