@@ -6,10 +6,7 @@
 #include "cli/many.h"
 #include "cli/output.h"
 #include "cli/stale.h"
-#include "results/database/parts.h"
-#include "results/recommend/choice/result.h"
 #include "results/recommend/objective/recommend.h"
-#include "results/recommend/text/text.h"
 
 static const struct cli_option recommend_options[] = {
     {"at-most", "'METRIC [mean|max|pN] VALUE'", CLI_TEXT, true,
@@ -32,6 +29,9 @@ static bool parse(const struct cli_arguments *arguments, struct recommend_questi
     const char *minimize = cli_arguments_value(arguments, "minimize");
     bool ok = true;
 
+    if (minimize == NULL && cli_arguments_value(arguments, "at-most") == NULL) {
+        return true;
+    }
     if (minimize == NULL) {
         cli_complain("--at-most needs an objective, such as --minimize lost-work");
         return false;
@@ -60,95 +60,28 @@ static bool parse(const struct cli_arguments *arguments, struct recommend_questi
     return ok;
 }
 
-static void complain(struct survey *survey, const struct scenario_where *where)
-{
-    if (where->n_errors > 0) {
-        cli_complain_input(where->errors, where->n_errors, NULL);
-    } else {
-        cli_complain("%s", results_text_string(&survey->database.message));
-    }
-}
-
-static int print(const struct recommendation *r, const struct cli_arguments *arguments)
-{
-    struct cli_screen screen;
-
-    cli_warn_if_stale(r->survey);
-    cli_screen_open(&screen, arguments);
-    if (screen.is_json) {
-        recommend_json(r, &screen.text);
-    } else {
-        recommend_text(r, &screen.page.style, &screen.text);
-    }
-    return cli_screen_print(&screen);
-}
-
 static int answer(const struct cli_arguments *arguments, const struct recommend_question *question)
 {
     struct recommendation r;
-    int code = CLI_OUTSIDE;
-
-    switch (recommend(&r, arguments->words[0], question)) {
-    case RECOMMEND_FOUND:
-        code = print(&r, arguments);
-        break;
-    case RECOMMEND_NO_POINT:
-        code = cli_worse(CLI_FAILED, print(&r, arguments));
-        break;
-    case RECOMMEND_USAGE:
-        complain(&r.opened, &r.where);
-        code = CLI_USAGE;
-        break;
-    case RECOMMEND_OUTSIDE:
-        complain(&r.opened, &r.where);
-        break;
-    }
-    if (code <= CLI_FAILED && tradeoff_is_incomplete(&r.opened)) {
-        code = cli_worse(code, CLI_INCOMPLETE);
-    }
-    recommendation_release(&r);
-    return code;
-}
-
-static int print_study(const struct cli_arguments *arguments, struct recommendation *r)
-{
-    const struct survey *survey = r->survey;
-    struct study study;
     struct cli_screen screen;
-    int error = study_decide(&study, survey, NULL);
-
-    error = error == 0 ? study_judge(&study) : error;
-    cli_warn_if_stale(survey);
-    cli_screen_open(&screen, arguments);
-    if (error != 0) {
-        results_database_fail(&r->opened.database, error);
-        cli_complain("%s", results_text_string(&r->opened.database.message));
-    } else if (screen.is_json) {
-        study_json(&study, &screen.text);
-    } else {
-        struct document document = {0};
-
-        study_document(&study, &document);
-        study_print(&study, &document, &screen.page);
-        document_release(&document);
-    }
-    int code = error == 0 ? cli_screen_print(&screen) : CLI_OUTSIDE;
-    code = error == 0 && study_is_incomplete(&study) ? cli_worse(code, CLI_INCOMPLETE) : code;
-    study_release(&study);
-    return code;
-}
-
-static int answer_without_objective(const struct cli_arguments *arguments,
-                                    const struct recommend_question *question)
-{
-    struct recommendation r;
-    enum recommend_status status = recommend_open(&r, arguments->words[0], question);
+    const enum recommend_status status = recommend(&r, arguments->words[0], question);
     int code = status == RECOMMEND_USAGE ? CLI_USAGE : CLI_OUTSIDE;
 
-    if (status == RECOMMEND_FOUND) {
-        code = print_study(arguments, &r);
+    if (status == RECOMMEND_FOUND || status == RECOMMEND_NO_POINT) {
+        cli_warn_if_stale(r.survey);
+        cli_screen_open(&screen, arguments);
+        if (screen.is_json) {
+            recommend_json(&r, &screen.text);
+        } else {
+            recommend_print(&r, &screen.page);
+        }
+        code =
+            cli_worse(cli_screen_print(&screen), status == RECOMMEND_FOUND ? CLI_DONE : CLI_FAILED);
+        code = cli_worse(code, r.is_incomplete ? CLI_INCOMPLETE : CLI_DONE);
+    } else if (r.where.n_errors > 0) {
+        cli_complain_input(r.where.errors, r.where.n_errors, NULL);
     } else {
-        complain(&r.opened, &r.where);
+        cli_complain("%s", results_text_string(&r.opened.database.message));
     }
     recommendation_release(&r);
     return code;
@@ -157,22 +90,14 @@ static int answer_without_objective(const struct cli_arguments *arguments,
 static int recommend_execute(const struct cli_program *program,
                              const struct cli_arguments *arguments)
 {
-    struct recommend_question question;
-    struct results_text message;
-    int code = CLI_USAGE;
+    struct recommend_question question = {.sweep = cli_arguments_value(arguments, "sweep"),
+                                          .where = cli_arguments_value(arguments, "where"),
+                                          .across = cli_arguments_value(arguments, "across")};
+    struct results_text message = {0};
+    const int code =
+        parse(arguments, &question, &message) ? answer(arguments, &question) : CLI_USAGE;
 
     (void)program;
-    memset(&question, 0, sizeof(question));
-    results_text_init(&message);
-    question.sweep = cli_arguments_value(arguments, "sweep");
-    question.where = cli_arguments_value(arguments, "where");
-    question.across = cli_arguments_value(arguments, "across");
-    if (cli_arguments_value(arguments, "minimize") == NULL &&
-        cli_arguments_value(arguments, "at-most") == NULL) {
-        code = answer_without_objective(arguments, &question);
-    } else if (parse(arguments, &question, &message)) {
-        code = answer(arguments, &question);
-    }
     results_text_release(&message);
     return code;
 }

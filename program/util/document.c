@@ -38,6 +38,17 @@ void document_format(struct document *document, enum document_kind kind, enum do
     document_add(document, kind, from, NULL, &text);
 }
 
+void document_add_colored(struct document *document, enum document_kind kind, const char *label,
+                          enum results_color color, struct results_text *text)
+{
+    const uint32_t index = document->n_blocks;
+
+    document_add(document, kind, DOCUMENT_SHORTEST, label, text);
+    if (index < document->n_blocks) {
+        document->blocks[index].color = color;
+    }
+}
+
 void document_limit(struct document *document, uint32_t first, enum document_length to)
 {
     for (uint32_t i = first; i < document->n_blocks; i++) {
@@ -114,27 +125,43 @@ static void print_table(const struct document_block *block, struct results_page 
     util_table_finish(&table, 0, page->text);
 }
 
-static void print_block(const struct document_block *block, struct results_page *page)
+static void print_paragraphs(const struct document_block *block, uint32_t indent,
+                             enum results_color color, struct results_page *page)
+{
+    for (const char *line = block->text; *line != '\0';) {
+        const size_t size = strcspn(line, "\n");
+        struct results_text words = {0};
+
+        results_text_bytes(&words, line, size);
+        results_page_paragraph(page, line == block->text ? block->label : "", indent,
+                               block->color != RESULTS_PLAIN ? block->color : color, &words);
+        line += size + (line[size] == '\n' ? 1 : 0);
+    }
+}
+
+static void print_block(const struct document_block *block, uint32_t label_columns,
+                        struct results_page *page)
 {
     switch (block->kind) {
     case DOCUMENT_ANSWER:
-        results_page_wrap(page, "", 0, RESULTS_BOLD, block->text);
+        print_paragraphs(block, 0, RESULTS_BOLD, page);
         break;
     case DOCUMENT_TEXT:
     case DOCUMENT_LEAD:
-        results_page_wrap(page, "", 0, RESULTS_PLAIN, block->text);
+        print_paragraphs(block, 0, RESULTS_PLAIN, page);
         break;
     case DOCUMENT_WARNING:
-        results_page_wrap(page, "", 0, RESULTS_YELLOW, block->text);
+        print_paragraphs(block, 0, RESULTS_YELLOW, page);
         break;
     case DOCUMENT_NOTE:
-        results_page_wrap(page, block->label, LABEL_COLUMNS, RESULTS_PLAIN, block->text);
+        print_paragraphs(block, label_columns, RESULTS_PLAIN, page);
         break;
     case DOCUMENT_CODE:
         results_page_color(page, RESULTS_GREEN, block->text);
         break;
     case DOCUMENT_COMMAND:
-        results_text_format(page->text, "  %s\n", block->text);
+        results_page_left(page, block->label, block->label[0] != '\0' ? label_columns : 2);
+        results_text_format(page->text, "%s\n", block->text);
         break;
     case DOCUMENT_TABLE:
         print_table(block, page);
@@ -166,7 +193,8 @@ static uint32_t print_length(const struct document *document, enum document_leng
 
         if (document_shows(block, length)) {
             results_text_add(page->text, follows_closely(previous, block->kind) ? "" : "\n");
-            print_block(block, page);
+            print_block(
+                block, document->label_columns > 0 ? document->label_columns : LABEL_COLUMNS, page);
             previous = block->kind;
         }
     }

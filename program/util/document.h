@@ -17,9 +17,9 @@ enum document_kind {
     DOCUMENT_TEXT,     // a paragraph
     DOCUMENT_LEAD,     // a paragraph that introduces the next block
     DOCUMENT_WARNING,  // a paragraph
-    DOCUMENT_NOTE,     // a paragraph with a label
+    DOCUMENT_NOTE,     // a paragraph for each line, behind one label
     DOCUMENT_CODE,     // lines to paste
-    DOCUMENT_COMMAND,  // a command to run
+    DOCUMENT_COMMAND,  // a command to run; it may have a label
     DOCUMENT_TABLE,    // its label has 'l' or 'r' for each column
     DOCUMENT_VERBATIM, // lines that have their layout
     DOCUMENT_KINDS
@@ -40,11 +40,13 @@ struct document_block {
     enum document_kind kind;
     enum document_length from, to; // the lengths that have it
     char *label, *text;
+    enum results_color color; // on a terminal, in place of that of its kind; it is not stored
 };
 
 struct document { // starts zeroed
     struct document_block *blocks;
     uint32_t n_blocks, capacity;
+    uint32_t label_columns; // on a terminal; 0 leaves room for labels of 8 characters
 };
 
 // Appends a block that every length from `from` on has, and releases `text`. An empty text adds
@@ -54,6 +56,9 @@ void document_add(struct document *document, enum document_kind kind, enum docum
 // The same for a text that is formatted as by printf, without a label.
 void document_format(struct document *document, enum document_kind kind, enum document_length from,
                      const char *format, ...) __attribute__((format(printf, 4, 5)));
+// The same as document_add for a block that all lengths have, in a colour.
+void document_add_colored(struct document *document, enum document_kind kind, const char *label,
+                          enum results_color color, struct results_text *text);
 // Limits the blocks from the index `first` on to the lengths up to `to`.
 void document_limit(struct document *document, uint32_t first, enum document_length to);
 // Appends copies of the blocks of another document, from the index `first` up to `end`.

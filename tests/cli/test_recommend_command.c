@@ -35,7 +35,7 @@ static void an_answer(void **state)
                                   "--at-most=lost-work p95 2 h", "--minimize", "lost-work"));
     assert_code(&p, 0);
     assert_text(p.err, "");
-    assert_has(p.out, "Recommended\n             min-pause=1min, flush-interval=1s\n");
+    assert_has(p.out, "Recommended: min-pause=1min, flush-interval=1s\n");
     assert_has(p.out, "--set 'min-pause=1 min'");
     assert_has(p.out, "At least 72 runs");
     support_program_release(&p);
@@ -69,7 +69,7 @@ static void no_answer_is_exit_code_1(void **state)
         &p, CALL("recommend", database(path), "--at-most", "delay 1 s", "--minimize", "lost-work"));
     assert_code(&p, 1);
     assert_has(p.out, "No setting in this sweep meets the bounds");
-    assert_has(p.out, "Main cause");
+    assert_has(p.out, "\nCause  ");
     assert_null(strstr(p.out, "config.yaml"));
     support_program_release(&p);
     support_program_call(&p, CALL("recommend", path, "--at-most", "delay 1 s", "--minimize",

@@ -220,7 +220,7 @@ class Report(unittest.TestCase):
         for label in 'site: four.yaml', 'site: six.yaml', 'site: cluster.slots=1':
             self.assertIn(label, told)
         told = self.call('recommend', path, '--minimize', 'makespan').stdout.decode()
-        self.assertIn('Recommended\n             six.yaml\n', told)
+        self.assertIn('Recommended: six.yaml\n', told)
 
     def test_every_size_is_a_sound_page(self):
         for points, seeds, axes in ((1, 5, ()), (2, 3, ('min-pause',)), (3, 2, ('min-pause',)),

@@ -103,7 +103,7 @@ class Conditions(small_jobs.Case):
         for _, percent, lost in rows:
             self.assertAlmostEqual(percent, 100 * (lost / rows[0][2] - 1), places=3)
         chosen = self.user.run('recommend', 's.db', '--minimize', 'makespan').stdout
-        self.assertRegex(chosen, r'Recommended\s+workers=8\n')
+        self.assertRegex(chosen, r'Recommended: workers=8\n')
 
     def test_role_overrides_the_kind_of_an_axis(self):
         screen = self.sweep('{path: cluster.workers, values: [2, 4], role: setting}')
@@ -128,7 +128,7 @@ class Conditions(small_jobs.Case):
         self.assertEqual(result['balanced']['values']['min-pause'], '30 s')
         result = self.user.json('recommend', 's.db', '--where', 'min-pause > 3 min', '--minimize',
                                 'makespan')
-        self.assertEqual(result['points'], 2)
+        self.assertEqual(sum(row['verdict'] != 'not-compared' for row in result['rows']), 2)
         self.assertEqual(result['best']['point'], 'workers=4, min-pause=10min')
         for where, message in (('worker == 2', "--where:1:1: unknown axis 'worker'"),
                                ('workers == 3', 'matches no point'),

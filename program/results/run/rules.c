@@ -99,6 +99,27 @@ void results_violations_list(const struct hazard_context *context,
     }
 }
 
+void results_violations_json(const struct hazard_context *context,
+                             const struct results_violation *violations, uint32_t n,
+                             struct results_json *json)
+{
+    results_json_put_array(json, "findings");
+    for (uint32_t i = 0; i < n; i++) {
+        const struct results_violation *one = &violations[i];
+
+        results_json_object(json);
+        results_json_put_string(json, "invariant", one->invariant);
+        results_json_put_string(json, "hazard", one->hazard[0] != '\0' ? one->hazard : NULL);
+        results_json_put_u64(json, "runs", one->runs);
+        results_json_put_u64(json, "first_seed", one->seed);
+        if (context != NULL) {
+            hazard_violation_json(context, one->root, json);
+        }
+        results_json_end_object(json);
+    }
+    results_json_end_array(json);
+}
+
 void results_violations_print(struct results_page *page, const char *label, uint32_t indent,
                               struct results_text *lines)
 {

@@ -6,6 +6,7 @@
 #define RECOUP_RESULTS_RUN_RULES_H
 
 #include "flink/hazards/catalogue.h"
+#include "util/json.h"
 #include "util/page.h"
 
 struct results_violation {
@@ -33,6 +34,10 @@ void results_violations_describe(const struct hazard_context *context,
 void results_violations_list(const struct hazard_context *context,
                              const struct results_violation *violations, uint32_t n,
                              uint32_t total_runs, bool has_remedy, struct results_text *lines);
+// Writes the violations as the member "findings". Their rules and fixes need a `context`.
+void results_violations_json(const struct hazard_context *context,
+                             const struct results_violation *violations, uint32_t n,
+                             struct results_json *json);
 // Prints each line as a paragraph, the first with `label`, and releases the lines.
 void results_violations_print(struct results_page *page, const char *label, uint32_t indent,
                               struct results_text *lines);

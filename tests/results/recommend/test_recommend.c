@@ -255,7 +255,7 @@ static struct recommend_question ask(const char *minimize, const char *bound)
 
 static const char *label_of(const struct recommendation *r, uint32_t point)
 {
-    return point == RECOMMEND_NONE ? "none" : r->points[point].label;
+    return point == SURVEY_NONE ? "none" : recommend_label(&r->survey->points[point]);
 }
 
 // Another sweep than make_sweep makes.
@@ -292,10 +292,11 @@ static void find(struct recommendation *r, struct recommend_question *question,
 
 static void tell(struct recommendation *r, struct results_text *text)
 {
-    const struct results_style style = {.width = 80};
+    struct results_page page;
 
     results_text_init(text);
-    recommend_text(r, &style, text);
+    results_page_init(&page, text, &(struct results_style){.width = 80, .verbose = true});
+    recommend_print(r, &page);
 }
 
 static void assert_told(struct recommendation *r, const char *part)
@@ -303,8 +304,7 @@ static void assert_told(struct recommendation *r, const char *part)
     struct results_text text;
 
     tell(r, &text);
-    assert_non_null(strstr(results_text_string(&text), part));
-    results_text_release(&text);
+    assert_message(&text, part);
 }
 
 static void the_least_that_keeps_the_bound(void **state)
@@ -315,16 +315,11 @@ static void the_least_that_keeps_the_bound(void **state)
     (void)state;
     find(&r, &question, "io-event-store-bytes", "delay p95 95 s", SEEDS, NULL, RECOMMEND_FOUND);
     // p95 of the luck is about 38 s: 20 + 38 + 30 is kept by one minute, not by three.
-    assert_text(label_of(&r, r.best), "min-pause=60s, store=hdfs");
+    assert_text(label_of(&r, r.objective.point), "min-pause=60s, store=hdfs");
     assert_text(label_of(&r, r.runner_up), "min-pause=30s, store=hdfs");
-    assert_true(r.common);
-    assert_near(r.runner_up_difference.mean, 60000.0, 1e-6);
-    assert_u64(r.runner_up_difference.n, SEEDS);
-    assert_true(r.runner_up_difference.certain);
-    assert_u64(r.n_neighbours, 3); // a shorter and a longer pause, and the other store
-    assert_u64(r.n_causes, 2);
-    assert_int_equal(r.causes[0].cause, MODEL_CAUSE_NOT_RECORDED);
-    assert_near(r.causes[0].ns, 7e9, 1.0);
+    assert_near(r.difference.goal.mean, 60000.0, 1e-6);
+    assert_u64(r.difference.goal.n, SEEDS);
+    assert_true(r.difference.goal.interval.low > 0);
     recommendation_release(&r);
 }
 
@@ -339,7 +334,7 @@ static void failing_early_wins_no_time(void **state)
          "UPDATE run SET state = 'FAILED', job_delay_ns = -70, job_makespan_ns = 30 WHERE"
          " point_id = 1 AND seed = 1",
          RECOMMEND_FOUND);
-    assert_i64(r.points[0].runs.values[RECOMMEND_GOAL][0], 30);
+    assert_i64(r.points[0].costs[0], 30);
     recommendation_release(&r);
 }
 
@@ -351,13 +346,11 @@ static void no_point_and_the_nearest(void **state)
 
     (void)state;
     find(&r, &question, "io-event-store-bytes", "delay mean 30 s", SEEDS, NULL, RECOMMEND_NO_POINT);
-    assert_text(label_of(&r, r.best), "none");
-    assert_text(label_of(&r, r.nearest), "min-pause=0s, store=hdfs");
+    assert_text(label_of(&r, r.objective.point), "none");
+    assert_text(label_of(&r, r.answer), "min-pause=0s, store=hdfs");
     tell(&r, &text);
     assert_told(&r, "No setting in this sweep meets the bounds");
-    assert_told(&r, "not-recorded: 7 slot-seconds lost per run "
-                    "(78% of all");
-    assert_told(&r, "NOT-FLUSHED: ");
+    assert_told(&r, "not-recorded: 78% of its lost work");
     assert_null(strstr(results_text_string(&text), "config.yaml"));
     results_text_release(&text);
     recommendation_release(&r);
@@ -372,16 +365,16 @@ static void of_points_that_miss_alike_the_better_is_nearest(void **state)
 
     (void)state;
     find(&r, &question, "io-event-store-bytes", NULL, SEEDS, one_fails, RECOMMEND_NO_POINT);
-    assert_text(label_of(&r, r.nearest), "min-pause=180s, store=hdfs");
-    assert_told(&r, "Every setting has runs that end badly. The closest is:\n");
+    assert_text(label_of(&r, r.answer), "min-pause=180s, store=hdfs");
+    assert_told(&r, "Every setting has runs that end badly. The closest is: min-pause=180s");
     recommendation_release(&r);
     find(&r, &question, "io-event-store-bytes", "delay mean 30 s", SEEDS, one_fails,
          RECOMMEND_NO_POINT);
-    assert_text(label_of(&r, r.nearest), "min-pause=0s, store=hdfs");
+    assert_text(label_of(&r, r.answer), "min-pause=0s, store=hdfs");
     recommendation_release(&r);
     find(&r, &question, "delay", "io-event-store-bytes mean 1 b", SEEDS, one_fails,
          RECOMMEND_NO_POINT);
-    assert_text(label_of(&r, r.nearest), "min-pause=180s, store=hdfs");
+    assert_text(label_of(&r, r.answer), "min-pause=180s, store=hdfs");
     recommendation_release(&r);
 }
 
@@ -397,9 +390,9 @@ static void a_run_that_does_not_finish_disqualifies(void **state)
          "AND"
          " seed = 3",
          RECOMMEND_FOUND);
-    assert_text(label_of(&r, r.best), "min-pause=0s, store=hdfs");
-    assert_u64(r.points[6].source->outcomes.bad, 1);
-    assert_false(r.points[6].meets);
+    assert_text(label_of(&r, r.objective.point), "min-pause=0s, store=hdfs");
+    assert_u64(r.survey->points[6].outcomes.bad, 1);
+    assert_int_equal(r.objective.rows[6].step, CHOICE_EXCEEDS_BOUND);
     recommendation_release(&r);
 }
 
@@ -411,9 +404,9 @@ static void points_without_common_seeds(void **state)
     (void)state;
     find(&r, &question, "io-event-store-bytes", NULL, SEEDS,
          "UPDATE run SET seed = seed + 1000 * point_id", RECOMMEND_FOUND);
-    assert_false(r.common);
-    assert_u64(r.runner_up_difference.n, 0);
-    assert_false(r.runner_up_difference.certain); // the two write the same
+    assert_false(r.difference.lacks_common_runs);
+    assert_u64(r.difference.goal.n, 0);
+    assert_false(r.difference.goal.clear); // the two write the same
     recommendation_release(&r);
 }
 
@@ -426,9 +419,8 @@ static void a_price_adds_up(void **state)
     (void)state;
     find(&r, &question, "delay * 3.6 usd/h + io-event-store-bytes * 1 usd/gb", NULL, SEEDS, NULL,
          RECOMMEND_FOUND);
-    assert_text(label_of(&r, r.best), "min-pause=0s, store=hdfs");
-    assert_near(r.points[r.best].runs.values[RECOMMEND_GOAL][0],
-                57e6 + (1000000 + 370000 + 1) * 1e9 / 0x1p30,
+    assert_text(label_of(&r, r.objective.point), "min-pause=0s, store=hdfs");
+    assert_near(r.points[r.answer].costs[0], 57e6 + (1000000 + 370000 + 1) * 1e9 / 0x1p30,
                 1.0); // seed 1: luck 37
     recommendation_release(&r);
 }
@@ -441,13 +433,14 @@ static void which_axis_matters(void **state)
     (void)state;
     find(&r, &question, "delay", NULL, SEEDS, NULL, RECOMMEND_FOUND);
     assert_u64(r.effects.n_effects, 3);
-    assert_true(r.effects.effects[1].share > r.effects.effects[0].share); // store adds 100 s
+    assert_u64(r.effects.effects[0].a, 1); // the store adds 100 s
+    assert_told(&r, "Share of variance");
     assert_near(r.effects.effects[2].share, 0.0, 1e-9);
     assert_near(r.effects.error, 0.0, 1e-3 * r.effects.total);
     recommendation_release(&r);
 }
 
-// 64 points that differ in all axes: there are no neighbours, and Sobol's indices tell which axis
+// 64 points that differ in all axes: Sobol's indices tell which axis
 // matters. The second axis is a count that repeats, and does nothing.
 static void a_sample_has_indices(void **state)
 {
@@ -479,7 +472,7 @@ static void a_sample_has_indices(void **state)
     assert_true(r.indices[0].first > 0.9);
     assert_true(r.indices[1].first < 0.1);
     assert_u64(r.effects.n_effects, 0);
-    assert_u64(r.n_neighbours, 0);
+    assert_told(&r, "First-order Sobol index");
     recommendation_release(&r);
     question = ask("io-event-store-bytes", NULL); // the same at every point
     answer(&r, path, &question, RECOMMEND_FOUND);
@@ -487,7 +480,7 @@ static void a_sample_has_indices(void **state)
     recommendation_release(&r);
 }
 
-// Beside the mean over all runs stands that over those that a failure hit.
+// The mean includes the runs that no failure hit, so the screen counts them.
 static void given_a_failure(void **state)
 {
     struct recommend_question question;
@@ -496,11 +489,8 @@ static void given_a_failure(void **state)
     (void)state;
     find(&r, &question, "delay", NULL, 4,
          "UPDATE run SET job_failovers = 0, job_delay_ns = 0 WHERE seed <> 2", RECOMMEND_FOUND);
-    assert_near(r.points[r.best].goal.value, 53e9 / 4.0, 1.0); // luck 33
-    assert_near(r.points[r.best].goal_hit.value, 53e9, 1.0);
-    assert_true(isnan(r.points[r.best].goal_hit.interval.low));
-    assert_told(&r, "failed in 1 of 4 runs. ");
-    assert_told(&r, "Mean of those runs: 53 s (no interval)");
+    assert_near(r.points[r.answer].goal.value, 53e9 / 4.0, 1.0); // luck 33
+    assert_told(&r, "failed in 1 of 4 runs.");
     recommendation_release(&r);
 }
 
@@ -514,12 +504,12 @@ static void the_largest_run_may_be_bounded(void **state)
     (void)state;
     make_sweep(path, "recommend-max.db", "flink-1.20", SEEDS);
     answer(&r, path, &question, RECOMMEND_FOUND);
-    assert_text(label_of(&r, r.best), "min-pause=60s, store=hdfs");
-    assert_near(r.points[r.best].bounds[0].value, 90e9, 0.0);
+    assert_text(label_of(&r, r.objective.point), "min-pause=60s, store=hdfs");
+    assert_near(r.points[r.answer].bounds[0].value, 90e9, 0.0);
     question = ask("io-event-store-bytes", "delay max 89 s");
     recommendation_release(&r);
     answer(&r, path, &question, RECOMMEND_FOUND);
-    assert_text(label_of(&r, r.best), "min-pause=30s, store=hdfs");
+    assert_text(label_of(&r, r.objective.point), "min-pause=30s, store=hdfs");
     recommendation_release(&r);
 }
 
@@ -581,7 +571,7 @@ static void findings_are_told(void **state)
            " WHERE seed < 4;"
            "INSERT INTO finding SELECT id, 1, 'L1', NULL, 1, 1, '', NULL FROM run WHERE seed = 1");
     answer(&r, path, &question, RECOMMEND_FOUND);
-    assert_u64(r.points[r.best].source->n_violations, 2);
+    assert_u64(r.survey->points[r.answer].n_violations, 2);
     assert_told(&r, "TWICE in 3 of 4 runs");
     assert_told(&r, "run `recoup lint`");
     assert_told(&r, "invariant L1 is violated");
@@ -619,9 +609,9 @@ static void one_run_is_an_answer(void **state)
     execute(database.connection, "COMMIT");
     results_database_close(&database);
     answer(&r, path, &question, RECOMMEND_FOUND);
-    assert_told(&r, "delay: 7 s (no interval), 1 run");
+    assert_told(&r, "delay: 7 s (no interval)");
     assert_told(&r, "fewer than 10 runs");
-    assert_told(&r, "At least 72 runs are needed for a confidence interval of delay p95");
+    assert_told(&r, "At least 72 runs");
     assert_told(&r, "None. No other point");
     recommendation_release(&r);
 }
@@ -644,7 +634,6 @@ static json_t *recommend_edge(const struct edge *edge, struct recommendation *r,
 {
     struct results_database database;
     struct results_text text;
-    struct results_style style = {.width = 80};
     json_t *json;
     char path[512];
 
@@ -659,8 +648,7 @@ static json_t *recommend_edge(const struct edge *edge, struct recommendation *r,
     execute(database.connection, "COMMIT");
     results_database_close(&database);
     assert_int_equal(recommend(r, path, question), edge->status);
-    results_text_init(&text);
-    recommend_text(r, &style, &text);
+    tell(r, &text);
     assert_null(strstr(results_text_string(&text), "nan"));
     assert_null(strstr(results_text_string(&text), "inf "));
     results_text_clear(&text);
@@ -772,14 +760,14 @@ static void edges_of_statistics(void **state)
         struct recommend_question question = ask("delay", NULL);
         struct recommendation r;
         json_t *json = recommend_edge(edge, &r, &question);
-        const struct recommend_point *point = &r.points[recommend_answer(&r)];
+        const struct recommend_point *point = &r.points[r.answer];
 
-        assert_text(point->label, edge->best);
+        assert_text(label_of(&r, r.answer), edge->best);
         assert_seconds(point->goal.value, edge->mean);
         assert_seconds(point->goal.interval.low, edge->low);
         assert_seconds(point->goal.interval.high, edge->high);
         if (edge->status == RECOMMEND_FOUND) {
-            assert_seconds(r.runner_up_difference.mean, edge->difference);
+            assert_seconds(r.difference.goal.mean, edge->difference);
         }
         json_decref(json);
         recommendation_release(&r);
@@ -803,9 +791,9 @@ static void json_says_the_same(void **state)
     best = json_object_get(json, "best");
     assert_text(json_string_value(json_object_get(best, "point")), "min-pause=60s, store=hdfs");
     assert_i64(json_integer_value(json_object_get(best, "mean")),
-               (int64_t)(r.points[r.best].goal.value + 0.5));
+               (int64_t)(r.points[r.answer].goal.value + 0.5));
     assert_true(json_is_null(json_object_get(json, "nearest")));
-    assert_u64(json_array_size(json_object_get(json, "neighbours")), 3);
+    assert_u64(json_array_size(json_object_get(json, "rows")), 8);
     json_decref(json);
     results_text_release(&text);
     recommendation_release(&r);

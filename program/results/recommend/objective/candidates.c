@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Applies a question to a survey: which points are candidates, and what each of their runs costs.
+// Applies an objective to a survey: which points are candidates, and what their runs cost.
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,8 +9,6 @@
 #include "results/recommend/objective/parts.h"
 #include "util/allocate.h"
 #include "util/label.h"
-#include "util/sort.h"
-#include "util/stored.h"
 
 void *recommend_alloc(struct recommendation *r, size_t count, size_t size)
 {
@@ -21,32 +20,7 @@ void *recommend_alloc(struct recommendation *r, size_t count, size_t size)
     return memory;
 }
 
-static int64_t round_clamped(double value)
-{
-    if (value >= 9.2e18) {
-        return INT64_MAX;
-    }
-    return value <= -9.2e18 ? INT64_MIN : (int64_t)(value + (value < 0.0 ? -0.5 : 0.5));
-}
-
-static uint32_t seed_index(const struct recommendation *r, int64_t seed)
-{
-    uint32_t low = 0;
-    uint32_t high = r->n_seeds;
-
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-
-        if (r->seeds[middle] < seed) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low;
-}
-
-static const char *label_of(const struct survey_point *point)
+const char *recommend_label(const struct survey_point *point)
 {
     if (point->stored_label[0] != '\0') {
         return point->stored_label;
@@ -54,85 +28,45 @@ static const char *label_of(const struct survey_point *point)
     return point->command[0] != '\0' ? results_label_of_command(point->command) : "all";
 }
 
-static void select_points(struct recommendation *r)
+uint32_t recommend_count_failovers(const struct survey_point *point)
 {
-    r->points = recommend_alloc(r, r->survey->n_points, sizeof(*r->points));
-    for (uint32_t i = 0; i < r->survey->n_points; i++) {
-        const struct survey_point *source = &r->survey->points[i];
+    uint32_t n = point->n_members == 0 ? point->n_failover : 0;
 
-        if (source->is_excluded) {
-            continue;
-        }
-        if (source->n_runs == 0) {
-            r->n_without_runs++;
-            continue;
-        }
-        r->points[r->n_points++] =
-            (struct recommend_point){.source = source,
-                                     .label = label_of(source),
-                                     .n_parts = source->n_members > 0 ? source->n_members : 1};
-        r->selects_condition |= source->condition != r->points[0].source->condition;
+    for (uint32_t m = 0; m < point->n_members; m++) {
+        n += point->members[m]->n_failover;
     }
+    return n;
 }
 
-static const struct survey_point *part_of(const struct survey_point *point, uint32_t index)
+uint32_t *recommend_positions(const struct survey *survey, const struct survey_point *point)
 {
-    return point->n_members > 0 ? point->members[index] : point;
-}
+    uint32_t *positions =
+        survey->is_stratified ? util_calloc(point->n_runs, sizeof(*positions)) : NULL;
 
-static void list_seeds(struct recommendation *r)
-{
-    int64_t *seeds = recommend_alloc(r, r->opened.n_runs, sizeof(*seeds));
-    size_t n = 0;
-
-    for (uint32_t i = 0; i < r->n_points; i++) {
-        for (uint32_t m = 0; m < r->points[i].n_parts; m++) {
-            const struct survey_point *part = part_of(r->points[i].source, m);
-
-            for (uint32_t k = 0; k < part->n_runs; k++) {
-                seeds[n++] = (int64_t)part->runs[k].seed;
-            }
-        }
+    for (uint32_t i = 0; positions != NULL && i < point->n_runs; i++) {
+        positions[i] = point->runs[i].position;
     }
-    util_sort_i64(seeds, n);
-    for (size_t i = 0; i < n; i++) {
-        if (i == 0 || seeds[i] != seeds[r->n_seeds - 1]) {
-            seeds[r->n_seeds++] = seeds[i];
-        }
-    }
-    r->seeds = seeds;
-    r->common = r->n_points > 1 && r->n_seeds < n; // independent points never share a seed
+    return positions;
 }
 
-struct scenario_statistic recommend_statistic(const struct recommend_question *q, uint32_t index)
+// Reads the goal in each run of a point. Rankings use the effective delay, so `delay` means that.
+static int read_costs(struct recommendation *r, const struct survey_point *point,
+                      const struct recommend_goal *goal, int64_t *costs)
 {
-    return index == RECOMMEND_GOAL ? q->goal.statistic : q->bounds[index].statistic;
-}
-
-// Reads the values of a bound or of the goal. Rankings use the effective delay, so a question about
-// `delay` means that.
-static int read_values(struct recommendation *r, struct recommend_runs *runs, uint32_t index)
-{
-    const struct recommend_question *q = r->question;
-    bool is_goal = index == RECOMMEND_GOAL;
-    uint32_t n = runs->source->n_runs;
-    struct results_value *read = util_calloc(n, sizeof(*read));
-    double *prices = util_calloc(n, sizeof(*prices));
-    int64_t *values = runs->values[index] = recommend_alloc(r, n, sizeof(*values));
+    struct results_value *read = util_calloc(point->n_runs, sizeof(*read));
+    double *prices = util_calloc(point->n_runs, sizeof(*prices));
     int code = SQLITE_OK;
 
-    for (uint32_t t = 0; code == SQLITE_OK && t < (is_goal ? q->goal.n_terms : 1); t++) {
-        const struct model_metric *metric =
-            is_goal ? q->goal.terms[t].metric : q->bounds[index].metric;
-        bool is_delay = strcmp(metric->name, "delay") == 0;
+    for (uint32_t t = 0; code == SQLITE_OK && t < goal->n_terms; t++) {
+        const struct model_metric *metric = goal->terms[t].metric;
+        const bool is_delay = strcmp(metric->name, "delay") == 0;
 
-        code =
-            survey_read_metric(r->survey, runs->source,
-                               is_delay ? scenario_metric_find("effective-delay") : metric, read);
-        for (uint32_t i = 0; i < n; i++) {
+        code = survey_read_metric(
+            r->survey, point, is_delay ? scenario_metric_find("effective-delay") : metric, read);
+        for (uint32_t i = 0; i < point->n_runs; i++) {
             r->missing = r->missing == NULL && read[i].null ? metric : r->missing;
-            prices[i] += (double)read[i].value * q->goal.terms[t].nanousd;
-            values[i] = is_goal && q->goal.priced ? round_clamped(prices[i]) : read[i].value;
+            prices[i] += (double)read[i].value * goal->terms[t].nanousd;
+            costs[i] = goal->priced ? llround(fmax(-9e18, fmin(9e18, prices[i]))) : read[i].value;
         }
     }
     free(read);
@@ -140,72 +74,107 @@ static int read_values(struct recommendation *r, struct recommend_runs *runs, ui
     return code;
 }
 
-static int read_runs(struct recommendation *r, const struct survey_point *source,
-                     struct recommend_runs *runs)
+static struct recommend_measured measure_costs(const struct survey *survey,
+                                               const struct survey_point *point,
+                                               struct scenario_statistic statistic,
+                                               const int64_t *costs)
 {
-    uint32_t *positions = recommend_alloc(r, source->n_runs, sizeof(*positions));
+    struct recommend_measured measured = {.interval = {RESULTS_UNKNOWN, RESULTS_UNKNOWN},
+                                          .worst = point};
+    uint32_t *positions = recommend_positions(survey, point);
+    struct results_sample sample;
+    struct results_spread spread;
 
-    *runs =
-        (struct recommend_runs){.source = source,
-                                .seeds = recommend_alloc(r, source->n_runs, sizeof(*runs->seeds)),
-                                .positions = r->survey->is_stratified ? positions : NULL};
-    for (uint32_t i = 0; i < source->n_runs; i++) {
-        positions[i] = source->runs[i].position;
-        runs->seeds[i] = seed_index(r, (int64_t)source->runs[i].seed);
+    results_sample_init(&sample, costs, point->n_runs);
+    sample.positions = positions;
+    if (statistic.kind == SCENARIO_MEAN) {
+        results_sample_spread(&sample, &spread);
+        measured.value = spread.mean;
+        measured.interval = (struct results_interval){spread.low_95, spread.high_95};
+    } else if (statistic.kind == SCENARIO_QUANTILE) {
+        measured.value = results_sample_quantile(&sample, statistic.share);
+        results_sample_quantile_interval(&sample, statistic.share, RESULTS_CONFIDENCE,
+                                         &measured.interval);
+    } else {
+        measured.value = (double)sample.max;
     }
-    int code = read_values(r, runs, RECOMMEND_GOAL);
-
-    for (uint32_t b = 0; code == SQLITE_OK && source->n_members == 0 && b < r->question->n_bounds;
-         b++) {
-        code = read_values(r, runs, b);
-    }
-    return code;
+    measured.worst_value = measured.value;
+    results_sample_release(&sample);
+    free(positions);
+    return measured;
 }
 
-int recommend_select(struct recommendation *r)
+// Measures a goal under each condition of a point, and gets the highest and the mean of these.
+static int measure_parts(struct recommendation *r, const struct survey_point *point,
+                         const struct recommend_goal *goal, struct recommend_measured *highest,
+                         struct recommend_measured *mean)
 {
+    const uint32_t n = point->n_members > 0 ? point->n_members : 1;
     int code = SQLITE_OK;
 
-    select_points(r);
+    *mean = (struct recommend_measured){0};
+    for (uint32_t m = 0; code == SQLITE_OK && m < n; m++) {
+        const struct survey_point *part = point->n_members > 0 ? point->members[m] : point;
+        int64_t *costs = util_calloc(part->n_runs, sizeof(*costs));
 
-    list_seeds(r);
-    for (uint32_t i = 0; code == SQLITE_OK && i < r->n_points; i++) {
-        struct recommend_point *point = &r->points[i];
-        uint32_t n = point->source->n_members;
+        code = read_costs(r, part, goal, costs);
+        const struct recommend_measured own =
+            measure_costs(r->survey, part, goal->statistic, costs);
 
-        point->parts = n > 0 ? recommend_alloc(r, n, sizeof(*point->parts)) : &point->runs;
-        code = read_runs(r, point->source, &point->runs);
-        for (uint32_t m = 0; code == SQLITE_OK && m < n; m++) {
-            code = read_runs(r, point->source->members[m], &point->parts[m]);
-        }
+        *highest = m == 0 || own.value > highest->value ? own : *highest;
+        mean->value += own.value / n;
+        mean->interval.low += own.interval.low / n;
+        mean->interval.high += own.interval.high / n;
+        free(costs);
     }
     return code;
 }
 
-static bool loses_more(const void *a, const void *b, const void *context)
+static int measure_point(struct recommendation *r, const struct survey_point *source,
+                         struct recommend_point *point)
 {
-    (void)context;
-    return ((const struct recommend_cause *)a)->ns > ((const struct recommend_cause *)b)->ns;
+    const struct recommend_question *q = r->question;
+    struct recommend_measured highest = {0};
+    struct recommend_measured mean;
+
+    point->costs = recommend_alloc(r, source->n_runs, sizeof(*point->costs));
+    int code = read_costs(r, source, &q->goal, point->costs);
+
+    point->goal = measure_costs(r->survey, source, q->goal.statistic, point->costs);
+    if (code == SQLITE_OK && source->n_members > 0) {
+        code = measure_parts(r, source, &q->goal, &highest, &mean);
+        // The pooled runs give a mean a narrower interval than the parts do.
+        point->goal = q->goal.statistic.kind == SCENARIO_MEAN ? point->goal : mean;
+        point->goal.worst = highest.worst;
+        point->goal.worst_value = highest.value;
+    }
+    for (uint32_t b = 0; code == SQLITE_OK && b < q->n_bounds; b++) {
+        const struct recommend_bound *bound = &q->bounds[b];
+        const struct recommend_goal bounded = {
+            .statistic = bound->statistic, .n_terms = 1, .terms = {{bound->metric, 1}}};
+        const double limit = (double)bound->limit;
+
+        code = measure_parts(r, source, &bounded, &point->bounds[b], &mean);
+        point->excess = fmax(point->excess, (point->bounds[b].value - limit) / fmax(1, limit));
+    }
+    return code;
 }
 
-int recommend_read_point(struct recommendation *r, uint32_t point)
+int recommend_measure(struct recommendation *r)
 {
-    const struct survey_point *source = r->points[point].source;
-    struct results_text canonical;
-    int code;
+    const struct survey *survey = r->survey;
+    int code = SQLITE_OK;
 
-    for (enum model_cause cause = 0; cause < MODEL_CAUSE_COUNT; cause++) {
-        if (source->causes[cause] > 0) {
-            r->causes[r->n_causes++] = (struct recommend_cause){cause, source->causes[cause]};
+    r->points = recommend_alloc(r, survey->n_points, sizeof(*r->points));
+    r->candidates = recommend_alloc(r, survey->n_points, sizeof(*r->candidates));
+    for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
+
+        if (!point->is_excluded && point->n_runs > 0) {
+            r->candidates[r->n_candidates++] = i;
+            r->selects_condition |= point->condition != survey->points[r->candidates[0]].condition;
+            code = measure_point(r, point, &r->points[i]);
         }
     }
-    util_sort(r->causes, r->n_causes, sizeof(*r->causes), loses_more, NULL);
-    for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
-        r->phases[p] = source->phases[p] * (double)source->total_failovers / source->n_runs;
-    }
-    results_text_init(&canonical);
-    code = survey_read_scenario(r->survey, source, &canonical);
-    r->scenario = survey_copy(&r->opened, results_text_string(&canonical));
-    results_text_release(&canonical);
-    return r->scenario == NULL ? SQLITE_NOMEM : code;
+    return code;
 }

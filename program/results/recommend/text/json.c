@@ -5,6 +5,19 @@
 
 #include "results/recommend/text/text.h"
 
+void study_point_json(const struct survey *survey, const struct survey_point *point,
+                      const char *key, struct results_json *json)
+{
+    results_json_put_object(json, key);
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        results_json_put_string(json, survey->axes[a].name,
+                                point->values[a] != SURVEY_NONE ? point->settings[a].text : NULL);
+    }
+    results_json_end_object(json);
+    results_json_put_u64(json, "runs", tradeoff_count(point).runs);
+    results_outcomes_json(&point->outcomes, json);
+}
+
 static void put_point(struct results_json *json, const char *key, const struct survey *survey,
                       uint32_t index)
 {
@@ -23,13 +36,7 @@ static void put_point(struct results_json *json, const char *key, const struct s
 
     results_json_put_object(json, key);
     results_json_put_string(json, "point", point->stored_label);
-    results_json_put_object(json, "values");
-    for (uint32_t a = 0; a < survey->n_axes; a++) {
-        results_json_put_string(json, survey->axes[a].name, point->settings[a].text);
-    }
-    results_json_end_object(json);
-    results_json_put_u64(json, "runs", tradeoff_count(point).runs);
-    results_outcomes_json(&point->outcomes, json);
+    study_point_json(survey, point, "values", json);
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
         if (names[m] != NULL) {
             results_json_put_rounded(json, names[m],
@@ -63,7 +70,7 @@ static uint32_t find_least_loss(const struct tradeoff *t)
     return least;
 }
 
-static void put_tradeoff(struct results_json *json, const struct tradeoff *t)
+static void put_tradeoff(struct results_json *json, const struct tradeoff *t, bool has_best)
 {
     const struct survey *survey = t->survey;
 
@@ -72,8 +79,10 @@ static void put_tradeoff(struct results_json *json, const struct tradeoff *t)
     results_json_put_string(
         json, "recommended",
         t->recommended != SURVEY_NONE ? survey->points[t->recommended].stored_label : NULL);
-    results_json_put_string(json, "best",
-                            t->best != SURVEY_NONE ? survey->points[t->best].stored_label : NULL);
+    if (has_best) {
+        results_json_put_string(
+            json, "best", t->best != SURVEY_NONE ? survey->points[t->best].stored_label : NULL);
+    }
     results_json_put_string(json, "moment", t->setup.moment[0] != '\0' ? t->setup.moment : NULL);
     put_point(json, "current", survey, survey->current);
     put_point(json, "fixed", survey, survey->fixed);
@@ -96,7 +105,7 @@ static void put_condition(struct results_json *json, const struct study *study, 
     }
     results_json_end_object(json);
     results_json_put_bool(json, "is_own", condition->is_own);
-    put_tradeoff(json, &study->tradeoffs[index]);
+    put_tradeoff(json, &study->tradeoffs[index], true);
     results_json_end_object(json);
 }
 
@@ -171,33 +180,39 @@ void study_result_json(const struct study *study, struct results_json *json)
     results_json_end_object(json);
 }
 
-void study_json(const struct study *study, struct results_text *text)
+void study_members_json(const struct study *study, struct results_json *json)
 {
     const struct survey *survey = study->survey;
+
+    results_json_put_u64(json, "schema", 1);
+    results_json_put_string(json, "sweep", survey->name);
+    put_tradeoff(json, &study->tradeoffs[study->shown], study->objective == NULL);
+    study_result_json(study, json);
+    put_advice(json, study);
+    results_json_put_bool(json, "depends_on_condition", !study->agrees);
+    results_json_put_array(json, "conditions");
+    for (uint32_t c = 0; c < survey->n_conditions; c++) {
+        if (study_has_runs(study, c)) {
+            put_condition(json, study, c);
+        }
+    }
+    results_json_end_array(json);
+    if (study->common != SURVEY_NONE) {
+        put_point(json, "common", study->pooled, study->common);
+    }
+    results_json_put_array(json, "rows");
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        put_row(json, study, i);
+    }
+    results_json_end_array(json);
+    study_validity_json(survey, json);
+}
+
+void study_json(const struct study *study, struct results_text *text)
+{
     struct results_json json;
 
     results_json_begin(&json, text);
-    results_json_put_u64(&json, "schema", 1);
-    results_json_put_string(&json, "sweep", survey->name);
-    put_tradeoff(&json, &study->tradeoffs[study->shown]);
-    study_result_json(study, &json);
-    put_advice(&json, study);
-    results_json_put_bool(&json, "depends_on_condition", !study->agrees);
-    results_json_put_array(&json, "conditions");
-    for (uint32_t c = 0; c < survey->n_conditions; c++) {
-        if (study_has_runs(study, c)) {
-            put_condition(&json, study, c);
-        }
-    }
-    results_json_end_array(&json);
-    if (study->common != SURVEY_NONE) {
-        put_point(&json, "common", study->pooled, study->common);
-    }
-    results_json_put_array(&json, "rows");
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        put_row(&json, study, i);
-    }
-    results_json_end_array(&json);
-    study_validity_json(survey, &json);
+    study_members_json(study, &json);
     results_json_end(&json);
 }

@@ -466,6 +466,14 @@ static void add_result(const struct study *study, struct document *document)
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Result", &text);
 }
 
+void study_add_evidence(const struct study *study, struct document *document)
+{
+    study_add_warnings(study, document);
+    study_add_tables(study, document);
+    add_notes(study, document);
+    study_add_timeouts(study, document);
+}
+
 void study_document(const struct study *study, struct document *document)
 {
     const struct sweep_advice *advice = &study->advice;
@@ -478,10 +486,7 @@ void study_document(const struct study *study, struct document *document)
     } else {
         document_append(document, &advice->screen, 0, n_leading);
     }
-    study_add_warnings(study, document);
-    study_add_tables(study, document);
-    add_notes(study, document);
-    study_add_timeouts(study, document);
+    study_add_evidence(study, document);
     if (advice->screen.n_blocks > 0) {
         document_append(document, &advice->screen, n_leading, advice->screen.n_blocks);
     }

@@ -12,7 +12,9 @@
 
 // Appends the whole screen: the answer, the tables, the options and the notes.
 void study_document(const struct study *study, struct document *document);
-// Prints that document. The screen of the default sweep is shortened to fit.
+// Appends the part between the answer and the options: the warnings, the tables and the notes.
+void study_add_evidence(const struct study *study, struct document *document);
+// Prints such a document. The screen of the default sweep is shortened to fit.
 void study_print(const struct study *study, const struct document *document,
                  struct results_page *page);
 // Appends the first sentence of the screen.
@@ -103,9 +105,6 @@ int study_name_side(const struct survey *survey, const struct survey_point *poin
 
 // Appends how many points miss a statistical bound, and the result of the recommended one.
 void study_describe_bounds(const struct study *study, struct results_text *text);
-// Appends a sentence for each bound of a point. They begin with `subject`.
-void study_describe_point_bounds(const struct survey_point *point, const char *subject,
-                                 struct results_text *text);
 // Appends sentences on the faults that were not injected in every run, or met no operation.
 void study_describe_idle_faults(const struct survey *survey, struct results_text *text);
 // Whether that happened in a quarter of the runs of some point, so that it limits the answer.
@@ -117,11 +116,16 @@ void study_validity_json(const struct survey *survey, struct results_json *json)
 
 // --- JSON (json.c) -------------------------------------------------------------------------------
 
+// Writes a point's values as the member `key`, and then the counts of its runs and their outcomes.
+void study_point_json(const struct survey *survey, const struct survey_point *point,
+                      const char *key, struct results_json *json);
 // Writes the verdict on a point of the whole survey, and its I/O, as members of an object.
 void study_row_json(const struct study *study, uint32_t point, struct results_json *json);
 // Writes the member "result", which is null unless the study is judged.
 void study_result_json(const struct study *study, struct results_json *json);
-// Appends the screen as one JSON object; see docs/results.md.
+// Writes the screen as the members of an object; see docs/results.md. An objective writes "best".
+void study_members_json(const struct study *study, struct results_json *json);
+// Appends them as one JSON object.
 void study_json(const struct study *study, struct results_text *text);
 
 #endif

@@ -24,8 +24,8 @@ static void name_point(const struct survey *survey, const struct survey_point *p
 
 // --- bounds --------------------------------------------------------------------------------------
 
-void study_describe_point_bounds(const struct survey_point *point, const char *subject,
-                                 struct results_text *text)
+static void describe_point_bounds(const struct survey_point *point, const char *subject,
+                                  struct results_text *text)
 {
     for (uint32_t i = 0; i < point->n_bounds; i++) {
         table_begin_sentence(text);
@@ -54,7 +54,7 @@ void study_describe_bounds(const struct study *study, struct results_text *text)
         n_missed += survey_misses_bound(point);
     }
     if (survey->n_points == 1) {
-        study_describe_point_bounds(&survey->points[0], "In these runs", text);
+        describe_point_bounds(&survey->points[0], "In these runs", text);
         return;
     }
     if (n_tested > 0) {
@@ -63,8 +63,7 @@ void study_describe_bounds(const struct study *study, struct results_text *text)
                             n_missed, n_points);
     }
     if (n_tested > 0 && study->has_choice && shown->best != SURVEY_NONE) {
-        study_describe_point_bounds(&shown->survey->points[shown->best], "With the chosen setting",
-                                    text);
+        describe_point_bounds(&shown->survey->points[shown->best], "With the chosen setting", text);
     }
     for (uint32_t i = 0; untested != NULL && i < untested->n_bounds; i++) {
         if (untested->bounds[i].state == RESULTS_BOUND_UNTESTED) {
