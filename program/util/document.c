@@ -217,3 +217,13 @@ void document_print(const struct document *document, uint32_t lines_max, struct 
         page->text->size = start;
     }
 }
+
+void document_finish(struct document *document, const struct results_style *style,
+                     struct results_text *text)
+{
+    struct results_page page;
+
+    results_page_init(&page, text, style);
+    document_print(document, UINT32_MAX, &page);
+    document_release(document);
+}

@@ -70,6 +70,9 @@ bool document_shows(const struct document_block *block, enum document_length len
 const char *document_kind_name(enum document_kind kind);
 // Prints all of a document on a verbose page, and otherwise the greatest length that fits.
 void document_print(const struct document *document, uint32_t lines_max, struct results_page *page);
+// Appends a document as for a terminal, without a limit on its lines, and releases it.
+void document_finish(struct document *document, const struct results_style *style,
+                     struct results_text *text);
 // Frees the blocks. Accepts a zeroed document.
 void document_release(struct document *document);
 

@@ -1,234 +1,178 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-//
-// The curve as a drawing: delay as a line, and below it lost work by cause as stacked bars, over
-// the same time.
 #include "results/figures/crash_curve.h"
 
-#include <inttypes.h>
-#include <stdio.h>
+#include <math.h>
+#include <stdlib.h>
 
-#include "results/figures/drawing.h"
-#include "results/run/loss_causes.h"
+#include "results/survey/survey.h"
+#include "util/allocate.h"
 
 #define LEFT 74.0
 #define RIGHT 18.0
-#define STAGES_TOP 40.0
-#define PLOT 190.0 // height of one of the two
-#define OTHER 7u   // causes beyond this many are one
-#define POINTS_MAX 1000u
-#define MARKERS_MAX 80u // points that are marked; more are a line alone
-#define UNFINISHED 5u   // the series of crashes after which the job does not finish
-#define UNFINISHED_WIDTH 170.0
+#define TITLE_HEIGHT 24.0
+#define PLOT_HEIGHT 200.0
+#define ABOVE_PLOT 34.0 // for the title of its axis
+#define BELOW_PLOT 46.0 // for the time axis
+#define BINS_MAX 24u
+#define DOTS_PER_BIN 4u   // on average, at least
+#define DOTS_MAX 600u     // of a sample that are drawn one by one
+#define MARKERS_MAX 80u   // of one seed that have the full size
 #define STAGE_ENDS_MAX 8u // that are marked in the plots
 
-struct picture {
-    const struct results_crash_curve *curve;
-    const struct stage_band *stages;
-    struct drawing drawing;
-    struct results_scale x, delay, lost;
-    uint32_t causes[MODEL_CAUSE_COUNT];
-    uint32_t n_causes;
-    double top[2], bottom[2];
+struct panel {
+    struct drawing *drawing;
+    const struct crash_chart *chart;
+    const struct crash_plot *plot;
+    struct results_scale x, y;
 };
 
-static int64_t value_of(const struct results_record *record, enum results_cost metric)
+static void draw_dots(const struct panel *p, const char *kind, double size)
 {
-    int64_t value = 0;
-
-    (void)results_record_cost(record, metric, &value);
-    return value;
-}
-
-static void scale(const struct picture *p, struct results_scale *y, enum results_cost metric)
-{
-    const struct results_spread *spread = &p->curve->summary.costs[metric];
-    double most = spread->max > 0 ? (double)spread->max : 0;
-    double least = spread->min < 0 ? (double)spread->min : 0;
-
-    results_scale_init(y, RESULTS_QUANTITY_DURATION, least, most, false, 5);
-}
-
-static void draw_legend(struct picture *p)
-{
-    struct drawing_legend legend;
     char class[DRAWING_CLASS_SIZE];
 
-    drawing_legend_begin(&legend, 0, p->bottom[0] + 44);
-    for (uint32_t i = 0; i < p->n_causes && i <= OTHER; i++) {
-        drawing_legend_add(&p->drawing, &legend, 0, drawing_class(class, i, "bar"),
-                           i == OTHER && p->n_causes > OTHER + 1
-                               ? "other causes"
-                               : results_loss_label((enum model_cause)p->causes[i]));
+    for (const struct crash_dot *d = p->plot->dots; d < p->plot->dots + p->plot->n_dots; d++) {
+        drawing_marker(p->drawing, d->series, drawing_class(class, d->series, kind),
+                       results_scale_place(&p->x, d->at_ns), results_scale_place(&p->y, d->value),
+                       size, NULL);
     }
 }
 
-static void draw_delay(struct picture *p)
+static void connect_dots(const struct panel *p)
 {
-    double x[POINTS_MAX] = {0};
-    double y[POINTS_MAX] = {0};
-    uint32_t n = 0;
+    const uint32_t n = p->plot->n_dots;
+    double *x = util_calloc(2 * (size_t)n + 1, sizeof(*x));
+    double *y = x + n;
 
-    for (uint32_t i = 0; i < p->curve->n && n < POINTS_MAX; i++) {
-        if (p->curve->records[i] != NULL) {
-            int64_t delay = value_of(p->curve->records[i], RESULTS_COST_EFFECTIVE_DELAY);
-
-            x[n] = results_scale_place(&p->x, (double)p->curve->at_ns[i]);
-            y[n] = results_scale_place(&p->delay, (double)delay);
-            n++;
-        }
+    for (uint32_t i = 0; i < n; i++) {
+        x[i] = results_scale_place(&p->x, p->plot->dots[i].at_ns);
+        y[i] = results_scale_place(&p->y, p->plot->dots[i].value);
     }
     if (n > 0) {
-        drawing_path(&p->drawing, "s0 line", x, y, n);
+        drawing_path(p->drawing, "s0 line", x, y, n);
     }
-    for (uint32_t i = 0; i < n && n <= MARKERS_MAX; i++) {
-        drawing_marker(&p->drawing, 0, "s0 mark", x[i], y[i], 5, NULL);
-    }
+    free(x);
 }
 
-// Marks the crashes after which the job fails or hangs.
-static void draw_unfinished(struct picture *p)
+// Draws the means of a series over equal stretches of time, with their intervals.
+static void draw_means(const struct panel *p, uint32_t series)
 {
-    struct drawing_legend legend;
+    const struct crash_plot *plot = p->plot;
+    const double span_ns = p->chart->to_ns - p->chart->from_ns;
+    const uint32_t n_bins =
+        (uint32_t)fmin(BINS_MAX, (double)plot->n_dots / plot->n_series / DOTS_PER_BIN);
+    double *values = util_calloc((size_t)plot->n_dots + 1, sizeof(*values));
+    double x[BINS_MAX];
+    double y[BINS_MAX];
+    char class[DRAWING_CLASS_SIZE];
     uint32_t n = 0;
 
-    for (uint32_t i = 0; i < p->curve->n; i++) {
-        double x = results_scale_place(&p->x, (double)p->curve->at_ns[i]);
+    for (uint32_t b = 0; span_ns > 0 && b < n_bins; b++) {
+        uint32_t found = 0;
+        double sum_ns = 0;
 
-        if (p->curve->records[i] != NULL && !results_crash_curve_finishes(p->curve, i)) {
-            drawing_line(&p->drawing, "wait", x, p->top[0], x, p->bottom[0]);
-            drawing_marker(
-                &p->drawing, UNFINISHED, "s5 mark", x, p->top[0] + 6, 9,
-                model_job_state_name((enum model_job_state)p->curve->records[i]->facts.state));
-            n++;
+        for (const struct crash_dot *d = plot->dots; d < plot->dots + plot->n_dots; d++) {
+            const double place = (d->at_ns - p->chart->from_ns) / span_ns * n_bins;
+
+            if (d->series == series && (uint32_t)fmin(place, n_bins - 1) == b) {
+                values[found++] = d->value;
+                sum_ns += d->at_ns;
+            }
         }
-    }
-    if (n > 0) {
-        drawing_legend_begin(&legend, p->drawing.width - RIGHT - UNFINISHED_WIDTH, p->top[0] - 10);
-        drawing_legend_add(&p->drawing, &legend, UNFINISHED, NULL, "the job does not finish");
-    }
-}
-
-static void draw_crash(struct picture *p, uint32_t i, double width)
-{
-    const struct results_record *record = p->curve->records[i];
-    double middle = results_scale_place(&p->x, (double)p->curve->at_ns[i]);
-    double from = 0;
-
-    for (uint32_t c = 0; c < p->n_causes; c++) {
-        char class[DRAWING_CLASS_SIZE];
-        char at[RESULTS_UNITS_SIZE];
-        char amount[RESULTS_UNITS_SIZE];
-        char title[160];
-        uint64_t attempts;
-        int64_t ns = results_record_lost_ns(record, p->causes[c], &attempts);
-        double low = results_scale_place(&p->lost, from);
-        double high = results_scale_place(&p->lost, from + (double)ns);
-
-        if (ns == 0) {
+        if (found == 0) {
             continue;
         }
-        (void)snprintf(
-            title, sizeof(title), "failure at %s: %s %s", results_duration(at, p->curve->at_ns[i]),
-            results_loss_label((enum model_cause)p->causes[c]), results_duration(amount, ns));
-        drawing_box(&p->drawing, drawing_class(class, c < OTHER ? c : OTHER, "bar"),
-                    middle - width / 2, high, width, low - high, title);
-        from += (double)ns;
-    }
-}
+        const struct results_spread bin = results_spread_of_means(values, NULL, found);
 
-static void draw_lost(struct picture *p)
-{
-    double room = (p->drawing.width - LEFT - RIGHT) / (p->curve->n > 0 ? p->curve->n : 1);
-
-    for (uint32_t i = 0; i < p->curve->n; i++) {
-        if (p->curve->records[i] != NULL) {
-            draw_crash(p, i, room * 0.86);
+        x[n] = results_scale_place(&p->x, sum_ns / found);
+        y[n] = results_scale_place(&p->y, bin.mean);
+        if (isfinite(bin.low_95)) {
+            drawing_interval(p->drawing, drawing_class(class, series, "error"), x[n],
+                             results_scale_place(&p->y, survey_shown_low(&bin)),
+                             results_scale_place(&p->y, bin.high_95));
         }
+        drawing_marker(p->drawing, series, drawing_class(class, series, "mark"), x[n], y[n], 8,
+                       NULL);
+        n++;
     }
+    drawing_path(p->drawing, drawing_class(class, series, "line"), x, y, n);
+    free(values);
 }
 
-// The end of a stage is where the cost of a failure drops.
-static void draw_stage_ends(struct picture *p)
+// Draws the legend from `top` downwards, and the plot below it. Returns where the next one begins.
+static double draw_plot(struct panel *p, double top, bool is_last)
 {
-    for (uint32_t i = 0; i < p->stages->n_bars && i < STAGE_ENDS_MAX; i++) {
-        double x = results_scale_place(&p->x, (double)p->stages->bars[i].to_ns);
+    const struct crash_plot *plot = p->plot;
+    const struct stage_band *stages = p->chart->stages;
+    struct drawing_legend legend;
+    double least = 0;
+    double most = 0;
 
-        for (uint32_t plot = 0; plot < 2; plot++) {
-            drawing_line(&p->drawing, "axis", x, p->top[plot], x, p->bottom[plot]);
-        }
+    drawing_legend_begin(&legend, 0, top + 12);
+    for (uint32_t s = 0; s < plot->n_series; s++) {
+        drawing_legend_add(p->drawing, &legend, s, NULL, plot->names[s]);
     }
-}
-
-// Returns the height of the picture.
-static double lay_out(struct picture *p)
-{
-    const char *words[OTHER + 1];
-    double width = p->drawing.width;
-    double plot = width < DRAWING_WIDE ? PLOT * 0.8 : PLOT;
-
-    p->n_causes = results_crash_curve_causes(p->curve, p->causes);
-    for (uint32_t i = 0; i < p->n_causes && i <= OTHER; i++) {
-        words[i] = results_loss_label((enum model_cause)p->causes[i]);
+    top += drawing_legend_height(p->drawing->width, plot->names, plot->n_series) + ABOVE_PLOT;
+    for (uint32_t i = 0; i < plot->n_dots; i++) {
+        least = fmin(least, plot->dots[i].value);
+        most = fmax(most, plot->dots[i].value);
     }
-    double legend =
-        drawing_legend_height(width, words, p->n_causes < OTHER + 1 ? p->n_causes : OTHER + 1);
-    p->top[0] = STAGES_TOP + stage_band_height(p->stages) + 28;
-    p->bottom[0] = p->top[0] + plot;
-    p->top[1] = p->bottom[0] + 38 + legend + 20;
-    p->bottom[1] = p->top[1] + plot;
-    results_scale_init(&p->x, RESULTS_QUANTITY_DURATION, 0, (double)p->curve->faultless_ns, false,
-                       width < DRAWING_WIDE ? 4 : 8);
-    results_scale_span(&p->x, LEFT, width - RIGHT);
-    scale(p, &p->delay, RESULTS_COST_EFFECTIVE_DELAY);
-    scale(p, &p->lost, RESULTS_COST_LOST_WORK);
-    results_scale_span(&p->delay, p->bottom[0], p->top[0]);
-    results_scale_span(&p->lost, p->bottom[1], p->top[1]);
-    return p->bottom[1] + 48;
+    results_scale_init(&p->y, plot->quantity, least, most, false, 6);
+    results_scale_span(&p->y, top + PLOT_HEIGHT, top);
+    drawing_axis_x(p->drawing, &p->x, top, top + PLOT_HEIGHT, is_last ? "time of the failure" : "");
+    drawing_axis_y(p->drawing, &p->y, LEFT, p->drawing->width - RIGHT, plot->title);
+    // The end of a stage is where the cost of a failure drops.
+    for (uint32_t i = 0; stages != NULL && i < stages->n_bars && i < STAGE_ENDS_MAX; i++) {
+        const double x = results_scale_place(&p->x, (double)stages->bars[i].to_ns);
+
+        drawing_line(p->drawing, "axis", x, top, x, top + PLOT_HEIGHT);
+    }
+    if (p->chart->has_one_seed) {
+        connect_dots(p);
+        draw_dots(p, "mark", plot->n_dots <= MARKERS_MAX ? 8 : 4);
+    } else if (plot->n_dots <= DOTS_MAX) {
+        draw_dots(p, "dot", 5);
+    }
+    for (uint32_t s = 0; !p->chart->has_one_seed && s < plot->n_series; s++) {
+        draw_means(p, s);
+    }
+    return top + PLOT_HEIGHT + BELOW_PLOT;
 }
 
-static void draw_variant(struct picture *p)
+static double head_height(const struct crash_chart *chart)
 {
-    const struct results_crash_curve *curve = p->curve;
-    double right = p->drawing.width - RIGHT;
-    uint32_t columns = (uint32_t)(p->drawing.width / DRAWING_CHARACTER);
-    char line[MODEL_NAME_MAX + 96];
-
-    drawing_begin_variant(&p->drawing, lay_out(p));
-    (void)snprintf(line, sizeof(line), "%s (%s)", curve->scenario->name,
-                   results_scenario_profile(curve->scenario));
-    drawing_text_cut(&p->drawing, "strong", 0, 12, DRAWING_START, line, columns);
-    (void)snprintf(line, sizeof(line), "The cost of one %s, by its time",
-                   results_crash_curve_noun(curve));
-    drawing_text_cut(&p->drawing, "title", 0, 28, DRAWING_START, line, columns);
-    stage_band_draw(p->stages, &p->drawing, &p->x, STAGES_TOP);
-    drawing_axis_x(&p->drawing, &p->x, p->top[0], p->bottom[0], "");
-    drawing_axis_y(&p->drawing, &p->delay, LEFT, right, "effective delay");
-    drawing_axis_x(&p->drawing, &p->x, p->top[1], p->bottom[1], "time of the failure");
-    drawing_axis_y(&p->drawing, &p->lost, LEFT, right, "lost work (slot time)");
-    draw_stage_ends(p);
-    draw_delay(p);
-    draw_unfinished(p);
-    draw_legend(p);
-    draw_lost(p);
-    drawing_end(&p->drawing);
+    return (chart->title != NULL ? TITLE_HEIGHT : 0) +
+           (chart->stages != NULL ? stage_band_height(chart->stages) + 12 : 0);
 }
 
-void results_crash_curve_svg(const struct results_crash_curve *curve,
-                             const struct stage_band *stages, struct results_text *text)
+double crash_chart_height(const struct crash_chart *chart, double width)
 {
-    struct picture p = {
-        .curve = curve, .stages = stages, .drawing = {text, DRAWING_WIDE, true, NULL}};
-    struct results_text label = {0};
+    double height = head_height(chart);
 
-    results_text_format(&label,
-                        "Delay and lost work by cause against the time of the %s in "
-                        "%s (%s), %" PRIu32 " runs",
-                        results_crash_curve_noun(curve), curve->scenario->name,
-                        results_scenario_profile(curve->scenario), curve->n);
-    drawing_begin_variants(&p.drawing, lay_out(&p), results_text_string(&label));
-    draw_variant(&p);
-    p.drawing.width = DRAWING_NARROW;
-    draw_variant(&p);
-    drawing_end(&p.drawing);
-    results_text_release(&label);
+    for (const struct crash_plot *plot = chart->plots; plot < chart->plots + chart->n_plots;
+         plot++) {
+        height += drawing_legend_height(width, plot->names, plot->n_series) + ABOVE_PLOT +
+                  PLOT_HEIGHT + BELOW_PLOT;
+    }
+    return height;
+}
+
+void crash_chart_draw(const struct crash_chart *chart, struct drawing *drawing)
+{
+    struct panel panel = {.drawing = drawing, .chart = chart};
+    double top = head_height(chart);
+
+    results_scale_init(&panel.x, RESULTS_QUANTITY_DURATION, chart->from_ns, chart->to_ns, false,
+                       drawing->width < DRAWING_WIDE ? 4 : 8);
+    results_scale_span(&panel.x, LEFT, drawing->width - RIGHT);
+    if (chart->title != NULL) {
+        drawing_text_cut(drawing, "strong", 0, 12, DRAWING_START, chart->title,
+                         (uint32_t)(drawing->width / DRAWING_CHARACTER));
+    }
+    if (chart->stages != NULL) {
+        stage_band_draw(chart->stages, drawing, &panel.x, TITLE_HEIGHT);
+    }
+    for (uint32_t i = 0; i < chart->n_plots; i++) {
+        panel.plot = &chart->plots[i];
+        top = draw_plot(&panel, top, i + 1 == chart->n_plots);
+    }
 }

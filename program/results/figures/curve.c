@@ -1,47 +1,34 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Lost work or delay against the moment of the crash: every crash as a dot where there are few,
-// and means over equal stretches of time with their intervals.
+// Turns the runs of a sweep, or those of `recoup curve`, into the chart of crash_curve.h.
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
+#include "results/figures/crash_curve.h"
 #include "results/figures/figures.h"
+#include "results/run/loss_causes.h"
 #include "util/allocate.h"
 
-#define BINS_MAX 24u
-#define DOTS_MAX 600u      // crashes that are drawn one by one
-#define CRASHES_PER_BIN 4u // on average, at least
 #define SERIES_CRASHES 16u // of a point that is drawn as a line of its own
 
-struct crash_curve {
-    struct drawing *drawing;
-    const struct figure_focus *focus;
-    const struct survey *survey;
-    enum survey_metric metric;
-    uint32_t n_series;
-    uint32_t series[2]; // points; SURVEY_NONE: all of the focused condition
-    uint32_t n_bins;
-    double first;
-    double last;
-    double *values;
-    struct results_scale x;
-    struct results_scale y;
-};
-
-static double value_of(const struct crash_curve *c, const struct survey_crash *crash)
+// The name selects the series. The last series that a drawing has takes all further names.
+static void add_dot(struct crash_plot *plot, const char *name, double at_ns, double value)
 {
-    return c->metric == SURVEY_DELAY ? crash->delay_ns : crash->lost_ns;
+    uint32_t series = 0;
+
+    while (series < plot->n_series && series + 1 < DRAWING_SERIES &&
+           strcmp(plot->names[series], name) != 0) {
+        series++;
+    }
+    if (series == plot->n_series) {
+        plot->names[plot->n_series++] = series + 1 < DRAWING_SERIES ? name : "others";
+    }
+    plot->dots[plot->n_dots++] = (struct crash_dot){at_ns, value, series};
 }
 
-static bool belongs(const struct crash_curve *c, uint32_t series, const struct survey_crash *crash)
-{
-    const struct survey_point *points = c->survey->points;
-
-    return (c->series[series] == SURVEY_NONE || c->series[series] == crash->point) &&
-           points[crash->point].condition == points[c->focus->center].condition &&
-           isfinite(value_of(c, crash));
-}
+// --- a sweep -------------------------------------------------------------------------------------
 
 static uint32_t crashes_of(const struct survey *survey, uint32_t point)
 {
@@ -53,177 +40,117 @@ static uint32_t crashes_of(const struct survey *survey, uint32_t point)
     return n;
 }
 
-// The two compared settings if both have enough crashes, else all crashes together.
-static void choose(struct crash_curve *c)
+// Adds the crashes of a point or, for SURVEY_NONE, of the focused condition. `name` must outlive
+// the chart.
+static void add_series(struct crash_chart *chart, const struct figure_focus *focus, uint32_t point,
+                       enum survey_metric metric, struct results_text *name)
 {
-    const struct survey *survey = c->survey;
+    const struct survey *survey = focus->survey;
 
-    c->n_series = 1;
-    c->series[0] =
-        survey->adds_current || !c->focus->has_alternatives ? c->focus->center : SURVEY_NONE;
-    if (c->focus->center != c->focus->contrast &&
-        crashes_of(survey, c->focus->center) >= SERIES_CRASHES &&
-        crashes_of(survey, c->focus->contrast) >= SERIES_CRASHES) {
-        c->n_series = 2;
-        c->series[0] = c->focus->center;
-        c->series[1] = c->focus->contrast;
+    if (point == SURVEY_NONE) {
+        results_text_add(name, survey->n_points > 1 ? "all settings" : survey->points[0].label);
+    } else {
+        figure_name_point(focus, point, name);
     }
-}
+    for (const struct survey_crash *c = survey->crashes; c < survey->crashes + survey->n_crashes;
+         c++) {
+        const double value = metric == SURVEY_DELAY ? c->delay_ns : c->lost_ns;
 
-static uint32_t measure(struct crash_curve *c)
-{
-    double most = 0;
-    double least = 0;
-    uint32_t n = 0;
-
-    c->first = (double)INFINITY;
-    c->last = -(double)INFINITY;
-    for (uint32_t i = 0; i < c->survey->n_crashes; i++) {
-        const struct survey_crash *crash = &c->survey->crashes[i];
-
-        for (uint32_t s = 0; s < c->n_series; s++) {
-            if (belongs(c, s, crash)) {
-                c->first = fmin(c->first, crash->at_ns);
-                c->last = fmax(c->last, crash->at_ns);
-                most = fmax(most, value_of(c, crash));
-                least = fmin(least, value_of(c, crash));
-                n++;
-            }
+        if ((point == SURVEY_NONE || point == c->point) && isfinite(value) &&
+            survey->points[c->point].condition == survey->points[focus->center].condition) {
+            add_dot(&chart->plots[0], results_text_string(name), c->at_ns, value);
+            chart->from_ns = fmin(chart->from_ns, c->at_ns);
+            chart->to_ns = fmax(chart->to_ns, c->at_ns);
         }
     }
-    c->n_bins = n / c->n_series / CRASHES_PER_BIN;
-    c->n_bins = c->n_bins > BINS_MAX ? BINS_MAX : c->n_bins;
-    c->n_bins = c->last > c->first ? c->n_bins : 0;
-    results_scale_init(&c->x, RESULTS_QUANTITY_DURATION, c->first, c->last, false,
-                       c->drawing->width > 500 ? 8 : 4);
-    results_scale_init(&c->y, survey_metric_fact(c->metric)->quantity, least, most, false, 6);
-    return n;
-}
-
-static void draw_dots(const struct crash_curve *c, uint32_t series)
-{
-    for (uint32_t i = 0; i < c->survey->n_crashes; i++) {
-        const struct survey_crash *crash = &c->survey->crashes[i];
-        char class[DRAWING_CLASS_SIZE];
-
-        if (belongs(c, series, crash)) {
-            drawing_marker(c->drawing, series, drawing_class(class, series, "dot"),
-                           results_scale_place(&c->x, crash->at_ns),
-                           results_scale_place(&c->y, value_of(c, crash)), 5, NULL);
-        }
-    }
-}
-
-static uint32_t bin_of(const struct crash_curve *c, const struct survey_crash *crash)
-{
-    uint32_t bin = (uint32_t)((crash->at_ns - c->first) / (c->last - c->first) * c->n_bins);
-
-    return bin < c->n_bins ? bin : c->n_bins - 1;
-}
-
-static void draw_bins(const struct crash_curve *c, uint32_t series)
-{
-    double x[BINS_MAX];
-    double y[BINS_MAX];
-    struct results_spread bins[BINS_MAX];
-    char class[DRAWING_CLASS_SIZE];
-    uint32_t n = 0;
-
-    for (uint32_t b = 0; b < c->n_bins; b++) {
-        uint32_t found = 0;
-        double sum = 0;
-
-        for (uint32_t i = 0; i < c->survey->n_crashes; i++) {
-            const struct survey_crash *crash = &c->survey->crashes[i];
-
-            if (belongs(c, series, crash) && bin_of(c, crash) == b) {
-                c->values[found++] = value_of(c, crash);
-                sum += crash->at_ns;
-            }
-        }
-        if (found > 0) {
-            bins[n] = results_spread_of_means(c->values, NULL, found);
-            x[n] = results_scale_place(&c->x, sum / found);
-            y[n] = results_scale_place(&c->y, bins[n].mean);
-            n++;
-        }
-    }
-    drawing_path(c->drawing, drawing_class(class, series, "line"), x, y, n);
-    for (uint32_t b = 0; b < n; b++) {
-        if (isfinite(bins[b].low_95)) {
-            drawing_interval(c->drawing, drawing_class(class, series, "error"), x[b],
-                             results_scale_place(&c->y, survey_shown_low(&bins[b])),
-                             results_scale_place(&c->y, bins[b].high_95));
-        }
-        drawing_marker(c->drawing, series, drawing_class(class, series, "mark"), x[b], y[b], 8,
-                       NULL);
-    }
-}
-
-static void draw_legend(const struct crash_curve *c)
-{
-    struct drawing_legend legend;
-
-    drawing_legend_begin(&legend, 0, 12);
-    for (uint32_t s = 0; s < c->n_series; s++) {
-        struct results_text word;
-        uint32_t point = c->series[s];
-
-        results_text_init(&word);
-        if (point == SURVEY_NONE) {
-            results_text_add(&word,
-                             c->survey->n_points > 1 ? "all settings" : c->survey->points[0].label);
-        } else {
-            figure_name_point(c->focus, point, &word);
-        }
-        drawing_legend_add(c->drawing, &legend, s, NULL, results_text_string(&word));
-        results_text_release(&word);
-    }
-}
-
-// Then there is nothing to be seen against it.
-static bool at_one_moment(const struct survey *survey)
-{
-    double first = survey->n_crashes > 0 ? survey->crashes[0].at_ns : 0;
-    double furthest = 0;
-
-    for (uint32_t i = 0; i < survey->n_crashes; i++) {
-        furthest = fmax(furthest, fabs(survey->crashes[i].at_ns - first));
-    }
-    return furthest < 1;
 }
 
 bool figure_curve(struct drawing *drawing, const struct figure_focus *focus,
                   enum survey_metric metric)
 {
     const struct survey *survey = focus->survey;
-    struct crash_curve c = {.drawing = drawing, .focus = focus, .survey = survey, .metric = metric};
-    double height = drawing->width > 500 ? 320 : 280;
+    struct crash_chart chart = {
+        .from_ns = HUGE_VAL,
+        .plots = {{survey_metric_fact(metric)->quantity, survey_metric_fact(metric)->axis,
+                   .dots = util_calloc((size_t)survey->n_crashes + 1, sizeof(struct crash_dot))}},
+        .n_plots = 1};
+    // The two compared settings get a series each if both have enough crashes.
+    const bool compares = focus->center != focus->contrast &&
+                          crashes_of(survey, focus->center) >= SERIES_CRASHES &&
+                          crashes_of(survey, focus->contrast) >= SERIES_CRASHES;
+    const bool has_center = compares || survey->adds_current || !focus->has_alternatives;
+    struct results_text names[2] = {{0}};
     char label[160];
-    uint32_t n;
 
-    choose(&c);
-    n = measure(&c);
-    c.values = util_malloc(((size_t)survey->n_crashes + 1) * sizeof(*c.values));
-    if (n < 2 || at_one_moment(survey)) {
-        free(c.values);
-        return false;
+    add_series(&chart, focus, has_center ? focus->center : SURVEY_NONE, metric, &names[0]);
+    if (compares) {
+        add_series(&chart, focus, focus->contrast, metric, &names[1]);
     }
-    results_scale_span(&c.x, 74, drawing->width - 18);
-    results_scale_span(&c.y, height - 46, 54);
-    (void)snprintf(label, sizeof(label), "%s against the time of the crash, %u crashes",
-                   metric == SURVEY_DELAY ? "Effective delay" : "Lost work", n);
-    drawing_begin(drawing, height, label);
-    draw_legend(&c);
-    drawing_axis_x(drawing, &c.x, 54, height - 46, "time of the JobManager failure");
-    drawing_axis_y(drawing, &c.y, 74, drawing->width - 18, survey_metric_fact(metric)->axis);
-    for (uint32_t s = 0; s < c.n_series && n <= DOTS_MAX; s++) {
-        draw_dots(&c, s);
+    const bool has_times = chart.to_ns > chart.from_ns;
+
+    if (has_times) {
+        (void)snprintf(label, sizeof(label), "%s against the time of the crash, %u crashes",
+                       metric == SURVEY_DELAY ? "Effective delay" : "Lost work",
+                       chart.plots[0].n_dots);
+        drawing_begin(drawing, crash_chart_height(&chart, drawing->width), label);
+        crash_chart_draw(&chart, drawing);
+        drawing_end(drawing);
     }
-    for (uint32_t s = 0; s < c.n_series; s++) {
-        draw_bins(&c, s);
+    results_text_release(&names[0]);
+    results_text_release(&names[1]);
+    free(chart.plots[0].dots);
+    return has_times;
+}
+
+// --- `recoup curve` ------------------------------------------------------------------------------
+
+// The outcome marks the delay, and the main cause marks the lost work.
+static void add_run(struct crash_chart *chart, const struct results_record *record, double at_ns)
+{
+    const enum model_outcome outcome = results_record_outcome(record);
+    const enum model_cause cause = results_crash_curve_main_cause(record);
+
+    add_dot(&chart->plots[0],
+            outcome == MODEL_OUTCOME_FINISHED       ? "the job finishes"
+            : outcome == MODEL_OUTCOME_WRONG_OUTPUT ? "the output is wrong"
+                                                    : "the job does not finish",
+            at_ns, (double)results_crash_curve_cost(record, RESULTS_COST_EFFECTIVE_DELAY));
+    add_dot(&chart->plots[1], cause < MODEL_CAUSE_COUNT ? results_loss_label(cause) : "no loss",
+            at_ns, (double)results_crash_curve_cost(record, RESULTS_COST_LOST_WORK));
+}
+
+void results_crash_curve_svg(const struct results_crash_curve *curve,
+                             const struct stage_band *stages, struct results_text *text)
+{
+    char *title =
+        util_format("%s (%s): one %s", curve->scenario->name,
+                    results_scenario_profile(curve->scenario), results_crash_curve_noun(curve));
+    struct crash_dot *dots = util_calloc(2 * (size_t)curve->n + 1, sizeof(*dots));
+    struct crash_chart chart = {
+        .title = title,
+        .stages = stages,
+        .to_ns = (double)curve->faultless_ns,
+        .has_one_seed = true,
+        .plots = {{RESULTS_QUANTITY_DURATION, "effective delay", .dots = dots},
+                  {RESULTS_QUANTITY_DURATION, "lost work (slot time), with its main cause",
+                   .dots = dots + curve->n}},
+        .n_plots = 2};
+    const double widths[] = {DRAWING_WIDE, DRAWING_NARROW};
+    struct drawing drawing = {text, DRAWING_WIDE, true, NULL};
+
+    for (uint32_t i = 0; i < curve->n; i++) {
+        if (curve->records[i] != NULL) {
+            add_run(&chart, curve->records[i], (double)curve->at_ns[i]);
+        }
     }
-    drawing_end(drawing);
-    free(c.values);
-    return true;
+    drawing_begin_variants(&drawing, crash_chart_height(&chart, DRAWING_WIDE), title);
+    for (size_t i = 0; i < sizeof(widths) / sizeof(widths[0]); i++) {
+        drawing.width = widths[i];
+        drawing_begin_variant(&drawing, crash_chart_height(&chart, drawing.width));
+        crash_chart_draw(&chart, &drawing);
+        drawing_end(&drawing);
+    }
+    drawing_end(&drawing);
+    free(dots);
+    free(title);
 }

@@ -10,81 +10,30 @@
 #include "scenarios/loader/loader.h"
 #include "util/json.h"
 #include "util/shell.h"
-#include "util/sort.h"
 #include "util/units.h"
 
-void results_crash_curve_set(const struct results_crash_curve *curve, int64_t at_ns,
-                             struct results_text *set)
-{
-    struct scenario_failure failure = curve->failure;
-    char at[SCENARIO_UNITS_TEXT];
-
-    scenario_units_duration_text(at_ns, at);
-    failure.at = at;
-    results_text_add(set, "faults=");
-    scenario_failure_faults(curve->scenario, &failure, set);
-}
+#define TAB DOCUMENT_CELL
+#define TABLE_COLUMNS 64u // without the two bars
 
 const char *results_crash_curve_noun(const struct results_crash_curve *curve)
 {
     return strchr(scenario_failure_info(curve->failure.type)->phrase, ' ') + 1;
 }
 
-bool results_crash_curve_finishes(const struct results_crash_curve *curve, uint32_t i)
-{
-    return curve->records[i] != NULL &&
-           results_record_outcome(curve->records[i]) == MODEL_OUTCOME_FINISHED;
-}
-
-static bool loses_more(const void *a, const void *b, const void *context)
-{
-    const double *sums = context;
-
-    return sums[*(const uint32_t *)a] > sums[*(const uint32_t *)b];
-}
-
-uint32_t results_crash_curve_causes(const struct results_crash_curve *curve,
-                                    uint32_t causes[MODEL_CAUSE_COUNT])
-{
-    double sums[MODEL_CAUSE_COUNT] = {0};
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < curve->n; i++) {
-        for (uint32_t c = 0; curve->records[i] != NULL && c < MODEL_CAUSE_COUNT; c++) {
-            uint64_t attempts;
-
-            sums[c] += (double)results_record_lost_ns(curve->records[i], c, &attempts);
-        }
-    }
-    for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
-        if (sums[c] > 0) {
-            causes[n++] = c;
-        }
-    }
-    util_sort(causes, n, sizeof(*causes), loses_more, sums);
-    return n;
-}
-
-static int64_t value_of(const struct results_record *record, enum results_cost metric)
+int64_t results_crash_curve_cost(const struct results_record *record, enum results_cost cost)
 {
     int64_t value = 0;
 
-    (void)results_record_cost(record, metric, &value);
+    (void)results_record_cost(record, cost, &value);
     return value;
 }
 
-// --- page ----------------------------------------------------------------------------------------
-
-#define AT 12u
-#define TIME 12u
-#define CAUSE 18u
-
-static uint32_t main_cause(const struct results_record *record)
+enum model_cause results_crash_curve_main_cause(const struct results_record *record)
 {
-    uint32_t found = MODEL_CAUSE_COUNT;
+    enum model_cause found = MODEL_CAUSE_COUNT;
     int64_t most = 0;
 
-    for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
+    for (enum model_cause c = 0; c < MODEL_CAUSE_COUNT; c++) {
         uint64_t attempts;
         int64_t ns = results_record_lost_ns(record, c, &attempts);
 
@@ -96,155 +45,155 @@ static uint32_t main_cause(const struct results_record *record)
     return found;
 }
 
-static uint64_t largest(const struct results_crash_curve *curve, enum results_cost metric)
-{
-    int64_t most = curve->summary.costs[metric].max;
+// --- the screen ----------------------------------------------------------------------------------
 
-    return most > 0 ? (uint64_t)most : 0;
+static int64_t worst_time_ns(const struct results_crash_curve *curve)
+{
+    return curve->at_ns[results_worst_run(curve->records, curve->n)];
 }
 
-static void heading(struct results_page *page, const struct results_crash_curve *curve,
-                    struct results_text *words)
+static void add_answer(const struct results_crash_curve *curve, struct document *document)
 {
     const char *noun = results_crash_curve_noun(curve);
-    const struct model_config *config = &curve->scenario->config;
-    uint32_t kept = 0;
-    char a[RESULTS_UNITS_SIZE];
+    struct results_text words = {0};
+    char time[RESULTS_UNITS_SIZE];
 
-    results_text_format(words, "%s (%s): ", curve->scenario->name,
+    results_text_format(&words, "%s (%s): ", curve->scenario->name,
                         results_scenario_profile(curve->scenario));
     if (curve->summary.outcomes.runs == 0) {
-        results_text_format(words, "no %s was simulated.", noun);
+        results_text_format(&words, "no %s was simulated.", noun);
     } else {
-        results_summary_describe(&curve->summary, NULL, words);
-        results_text_format(
-            words, " The worst time for a %s is %s.", noun,
-            results_duration(a, curve->at_ns[results_worst_run(curve->records, curve->n)]));
+        results_summary_describe(&curve->summary, NULL, &words);
+        results_text_format(&words, " The worst time for a %s is %s.", noun,
+                            results_duration(time, worst_time_ns(curve)));
     }
-    results_page_wrap(page, "", 0, RESULTS_BOLD, results_text_string(words));
-    results_text_clear(words);
-    results_report_plural(words, curve->n, "run");
-    results_text_format(words, " with one %s each%s%s without faults%sseed %" PRIu64, noun,
-                        results_report_dot(page), results_duration(a, curve->faultless_ns),
-                        results_report_dot(page), config->seed);
+    results_many_add_answer(curve->scenario, curve->n, curve->asked, "point", RESULTS_BOLD, &words,
+                            document);
+    results_describe_start(&curve->scenario->config, curve->faultless_ns, &words);
+    results_text_add(&words,
+                     words.size > 0 ? " Every run also meets the failures from there on." : "");
+    document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &words);
+}
+
+// Appends the cells of a cost and of its bar.
+static void add_cost(const struct results_crash_curve *curve, const struct results_record *record,
+                     enum results_cost cost, struct results_page *cells)
+{
+    const int64_t value = results_crash_curve_cost(record, cost);
+    const int64_t most = curve->summary.costs[cost].max > 0 ? curve->summary.costs[cost].max : 0;
+    const bool is_work = cost == RESULTS_COST_LOST_WORK;
+    char time[RESULTS_PAGE_WIDTH_MIN];
+
+    results_text_format(cells->text, TAB "%s" TAB,
+                        is_work ? results_slot_time_like(time, value, most)
+                                : results_duration(time, value));
+    results_page_bar(cells, value > 0 ? (uint64_t)value : 0, (uint64_t)most,
+                     results_report_bar_room(cells, TABLE_COLUMNS) / 2,
+                     is_work ? RESULTS_YELLOW : RESULTS_CYAN);
+}
+
+// Marks the cause of lost work that the row names.
+static void add_row(const struct results_crash_curve *curve, const struct results_record *record,
+                    bool is_named[MODEL_CAUSE_COUNT], struct results_page *cells)
+{
+    const enum model_outcome outcome = results_record_outcome(record);
+    const enum model_cause cause = results_crash_curve_main_cause(record);
+    const char *root = model_root_cause_name(record->facts.diagnosis.root);
+
+    add_cost(curve, record, RESULTS_COST_EFFECTIVE_DELAY, cells);
+    add_cost(curve, record, RESULTS_COST_LOST_WORK, cells);
+    results_text_add(cells->text, TAB);
+    if (outcome != MODEL_OUTCOME_FINISHED) {
+        results_page_color(cells, RESULTS_RED,
+                           outcome == MODEL_OUTCOME_WRONG_OUTPUT
+                               ? "WRONG OUTPUT"
+                               : model_job_state_name((enum model_job_state)record->facts.state));
+        if (root != NULL) {
+            results_text_format(cells->text, " (%s)", root);
+        }
+    } else if (cause < MODEL_CAUSE_COUNT) {
+        results_text_add(cells->text, model_cause_name(cause));
+        is_named[cause] = true;
+    }
+}
+
+static void add_table(const struct results_crash_curve *curve, const struct results_style *style,
+                      struct document *document)
+{
+    bool is_named[MODEL_CAUSE_COUNT] = {false};
+    struct results_text text = {0};
+    struct results_page cells;
+    char time[RESULTS_UNITS_SIZE];
+
+    results_page_init(&cells, &text, style);
+    results_text_add(&text,
+                     "failure at" TAB "eff. delay" TAB TAB "lost work" TAB TAB "main cause\n");
+    for (uint32_t i = 0; i < curve->n; i++) {
+        results_text_add(&text, results_duration(time, curve->at_ns[i]));
+        if (curve->records[i] != NULL) {
+            add_row(curve, curve->records[i], is_named, &cells);
+        }
+        results_text_add(&text, curve->records[i] != NULL ? "\n" : TAB "no result\n");
+    }
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, "rrlrll", &text);
+    results_text_add(&text, curve->summary.outcomes.bad > 0 ? RESULTS_EFFECTIVE_DELAY_NOTE : "");
+    document_add_colored(document, DOCUMENT_NOTE, "Delay", RESULTS_DIM, &text);
+    for (enum model_cause c = 0; c < MODEL_CAUSE_COUNT; c++) {
+        if (is_named[c]) {
+            results_text_format(&text, "%s: %s\n", model_cause_name(c), results_loss_phrase(c));
+        }
+    }
+    document_add_colored(document, DOCUMENT_NOTE, "Lost work", RESULTS_DIM, &text);
+}
+
+static void add_method(const struct results_crash_curve *curve, struct document *document)
+{
+    const struct model_config *config = &curve->scenario->config;
+    struct results_text words = {0};
+    char time[RESULTS_UNITS_SIZE];
+    uint32_t kept = 0;
+
     for (uint32_t i = 0; i < config->n_faults; i++) {
         kept += !scenario_failure_replaces(&config->faults[i]);
     }
-    if (kept < config->n_faults) {
-        results_text_format(words, "%sthe scenario's JobManager faults are replaced",
-                            results_report_dot(page));
-    }
-    if (kept > 0) {
-        results_text_format(words, "%sthe scenario's other faults stay", results_report_dot(page));
-    }
-    results_page_wrap(page, "", 0, RESULTS_DIM, results_text_string(words));
-    results_text_clear(words);
-    results_describe_start(config, curve->faultless_ns, words);
-    if (words->size > 0) {
-        results_text_add(words, " Every run also meets the failures from there on.");
-        results_page_wrap(page, "", 0, RESULTS_YELLOW, results_text_string(words));
-        results_text_clear(words);
-    }
+    results_report_plural(&words, curve->n, "run");
+    results_text_format(
+        &words, " with one %s each, %s without faults, seed %" PRIu64 "%s%s",
+        results_crash_curve_noun(curve), results_duration(time, curve->faultless_ns), config->seed,
+        kept < config->n_faults ? ", the scenario's JobManager faults are replaced" : "",
+        kept > 0 ? ", the scenario's other faults stay" : "");
+    document_add_colored(document, DOCUMENT_NOTE, "Runs", RESULTS_DIM, &words);
 }
 
-static void crash_line(struct results_page *page, const struct results_crash_curve *curve,
-                       uint32_t i, const uint64_t most[2], uint32_t room)
+static void add_worst_run(const struct results_crash_curve *curve, struct document *document)
 {
-    static const enum results_cost metrics[2] = {RESULTS_COST_EFFECTIVE_DELAY,
-                                                 RESULTS_COST_LOST_WORK};
-    const struct results_record *record = curve->records[i];
-    char time[RESULTS_PAGE_WIDTH_MIN];
-    uint32_t cause;
+    struct scenario_failure failure = curve->failure;
+    struct results_text set = {0};
+    struct results_text command = {0};
+    char at[SCENARIO_UNITS_TEXT];
 
-    results_page_right(page, results_duration(time, curve->at_ns[i]), AT);
-    if (record == NULL) {
-        results_text_add(page->text, "  no result\n");
-        return;
-    }
-    for (uint32_t m = 0; m < 2; m++) {
-        int64_t value = value_of(record, metrics[m]);
-
-        results_text_add(page->text, "  ");
-        results_page_bar(page, value > 0 ? (uint64_t)value : 0, most[m], room,
-                         m == 0 ? RESULTS_CYAN : RESULTS_YELLOW);
-        results_page_right(page,
-                           m == 0 ? results_duration(time, value)
-                                  : results_slot_time_like(time, value, (int64_t)most[m]),
-                           TIME);
-    }
-    cause = main_cause(record);
-    results_text_add(page->text, "  ");
-    if (!results_crash_curve_finishes(curve, i)) {
-        results_page_color(page, RESULTS_RED,
-                           results_record_outcome(record) == MODEL_OUTCOME_WRONG_OUTPUT
-                               ? "WRONG OUTPUT"
-                               : model_job_state_name((enum model_job_state)record->facts.state));
-        const char *root = model_root_cause_name(record->facts.diagnosis.root);
-        if (root != NULL) {
-            results_text_format(page->text, " (%s)", root);
-        }
-    } else if (cause < MODEL_CAUSE_COUNT) {
-        results_text_add(page->text, model_cause_name((enum model_cause)cause));
-    }
-    results_page_line(page);
-}
-
-static void causes_lines(struct results_page *page, const struct results_crash_curve *curve,
-                         struct results_text *words)
-{
-    uint32_t causes[MODEL_CAUSE_COUNT];
-    uint32_t n = results_crash_curve_causes(curve, causes);
-
-    if (n > 0) {
-        results_page_line(page);
-    }
-    for (uint32_t i = 0; i < n; i++) {
-        results_text_format(words, "%s: %s", model_cause_name((enum model_cause)causes[i]),
-                            results_loss_phrase((enum model_cause)causes[i]));
-        results_page_wrap(page, "", 2, RESULTS_DIM, results_text_string(words));
-        results_text_clear(words);
-    }
+    scenario_units_duration_text(worst_time_ns(curve), at);
+    failure.at = at;
+    results_text_add(&set, "faults=");
+    scenario_failure_faults(curve->scenario, &failure, &set);
+    results_text_format(&command, "%s --set ", curve->command);
+    results_shell_word(&command, results_text_string(&set));
+    results_text_release(&set);
+    document_add(document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, "Worst run", &command);
 }
 
 void results_crash_curve_report(const struct results_crash_curve *curve,
                                 const struct results_style *style, struct results_text *text)
 {
-    const uint64_t most[2] = {largest(curve, RESULTS_COST_EFFECTIVE_DELAY),
-                              largest(curve, RESULTS_COST_LOST_WORK)};
-    struct results_page page;
-    struct results_text words;
-    uint32_t room;
+    struct document document = {0};
 
-    results_page_init(&page, text, style);
-    results_text_init(&words);
-    room = results_report_bar_room(&page, AT + 2 + TIME + 2 + TIME + 2 + CAUSE) / 2;
-    results_report_interrupted(&page, curve->n, curve->asked, "point", &words);
-    heading(&page, curve, &words);
-    results_report_default_profile(&page, curve->scenario);
+    add_answer(curve, &document);
     if (curve->n > 0) {
-        results_page_line(&page);
-        results_page_right(&page, "failure at", AT);
-        results_page_right(&page, room > 1 ? "effective delay" : "eff. delay", 2 + room + TIME);
-        results_page_right(&page, "lost work", 2 + room + TIME);
-        results_text_add(text, "  main cause\n");
+        add_table(curve, style, &document);
+        add_method(curve, &document);
+        add_worst_run(curve, &document);
     }
-    for (uint32_t i = 0; i < curve->n; i++) {
-        crash_line(&page, curve, i, most, room);
-    }
-    if (curve->summary.outcomes.bad > 0) {
-        results_page_wrap(&page, "", 2, RESULTS_DIM, RESULTS_EFFECTIVE_DELAY_NOTE);
-    }
-    causes_lines(&page, curve, &words);
-    if (curve->n > 0) {
-        results_page_line(&page);
-        results_page_left(&page, "Worst run", REPORT_INDENT);
-        results_crash_curve_set(curve, curve->at_ns[results_worst_run(curve->records, curve->n)],
-                                &words);
-        results_text_format(text, "%s --set ", curve->command);
-        results_shell_word(text, results_text_string(&words));
-        results_text_char(text, '\n');
-    }
-    results_text_release(&words);
+    document_finish(&document, style, text);
 }
 
 // --- data ----------------------------------------------------------------------------------------
@@ -267,19 +216,13 @@ static void put_point(struct results_json *json, const struct results_crash_curv
         results_json_end_object(json);
         return;
     }
-    results_json_put_string(json, "state",
-                            model_job_state_name((enum model_job_state)record->facts.state));
-    results_json_put_string(json, "outcome", model_outcome_name(results_record_outcome(record)));
-    results_diagnosis_json(&record->facts.diagnosis, json);
-    results_json_put_hex(json, "fingerprint", record->facts.fingerprint,
-                         sizeof(record->facts.fingerprint));
+    results_record_json(record, json);
     for (size_t m = 0; m < DATA_METRICS; m++) {
         results_json_put_i64(json, results_cost_name(data_metrics[m]),
-                             value_of(record, data_metrics[m]));
+                             results_crash_curve_cost(record, data_metrics[m]));
     }
     results_json_put_i64(json, "effective_delay_ns",
-                         value_of(record, RESULTS_COST_EFFECTIVE_DELAY));
-    results_many_put_lost(json, record);
+                         results_crash_curve_cost(record, RESULTS_COST_EFFECTIVE_DELAY));
     results_json_end_object(json);
 }
 
@@ -329,13 +272,15 @@ void results_crash_curve_csv(const struct results_crash_curve *curve, struct res
         results_text_format(text, "%" PRId64 ",%s", curve->at_ns[i],
                             model_job_state_name((enum model_job_state)record->facts.state));
         for (size_t m = 0; m < DATA_METRICS; m++) {
-            results_text_format(text, ",%" PRId64, value_of(record, data_metrics[m]));
+            results_text_format(text, ",%" PRId64,
+                                results_crash_curve_cost(record, data_metrics[m]));
         }
         for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
             uint64_t attempts;
 
             results_text_format(text, ",%" PRId64, results_record_lost_ns(record, c, &attempts));
         }
-        results_text_format(text, ",%" PRId64 "\n", value_of(record, RESULTS_COST_EFFECTIVE_DELAY));
+        results_text_format(text, ",%" PRId64 "\n",
+                            results_crash_curve_cost(record, RESULTS_COST_EFFECTIVE_DELAY));
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What one failure costs, against its time: as a page, JSON and CSV; as
-// a figure by results/figures/crash_curve.h.
+// What one failure costs, against its time: as a screen, JSON and CSV.
+// results/figures/crash_curve.h has the chart.
 #ifndef RECOUP_RESULTS_RUN_CRASH_CURVE_H
 #define RECOUP_RESULTS_RUN_CRASH_CURVE_H
 
@@ -21,21 +21,17 @@ struct results_crash_curve { // everything here is borrowed
     const char *command; // that repeats one crash, but for its --set faults=...
 };
 
-// Appends the override "faults=[...]" for the failure at this time.
-void results_crash_curve_set(const struct results_crash_curve *curve, int64_t at_ns,
-                             struct results_text *set);
 // The failure without an article: "JobManager crash".
 const char *results_crash_curve_noun(const struct results_crash_curve *curve);
+// A cost of a run of the curve; 0 if the run has no such value.
+int64_t results_crash_curve_cost(const struct results_record *record, enum results_cost cost);
+// The cause of most of a run's lost work; MODEL_CAUSE_COUNT if it has lost none.
+enum model_cause results_crash_curve_main_cause(const struct results_record *record);
 
+// Append the curve as a screen, as one JSON object and as CSV.
 void results_crash_curve_report(const struct results_crash_curve *curve,
                                 const struct results_style *style, struct results_text *text);
 void results_crash_curve_json(const struct results_crash_curve *curve, struct results_text *text);
 void results_crash_curve_csv(const struct results_crash_curve *curve, struct results_text *text);
-
-// Whether the job finishes with crash i.
-bool results_crash_curve_finishes(const struct results_crash_curve *curve, uint32_t i);
-// Causes that occur, the largest sum first; their number.
-uint32_t results_crash_curve_causes(const struct results_crash_curve *curve,
-                                    uint32_t causes[MODEL_CAUSE_COUNT]);
 
 #endif

@@ -23,7 +23,7 @@ static void count_causes(struct results_many_summary *s, const struct results_re
 static void count_finding(struct results_many_summary *s,
                           const struct results_record_finding *finding, uint64_t seed)
 {
-    struct results_many_finding *f = s->findings;
+    struct results_violation *f = s->findings;
 
     for (uint32_t i = 0; i < s->n_findings; i++, f++) {
         if (strcmp(f->invariant, finding->invariant) == 0 &&
@@ -33,12 +33,8 @@ static void count_finding(struct results_many_summary *s,
         }
     }
     if (s->n_findings < RESULTS_MANY_FINDINGS_MAX) {
-        memcpy(f->invariant, finding->invariant, sizeof(f->invariant));
-        memcpy(f->hazard, finding->hazard, sizeof(f->hazard));
-        f->root = finding->root;
-        f->runs = 1;
-        f->seed = seed;
-        s->n_findings++;
+        s->findings[s->n_findings++] =
+            (struct results_violation){finding->invariant, finding->hazard, finding->root, 1, seed};
     }
 }
 

@@ -9,11 +9,8 @@
 #include "results/run/bounds.h"
 #include "results/run/cost.h"
 #include "results/run/fault_counts.h"
-#include "util/page.h"
-
-// "lost_work_by_cause" and "findings" of a run, into the object that is open.
-struct results_json;
-void results_many_put_lost(struct results_json *json, const struct results_record *record);
+#include "results/run/rules.h"
+#include "util/document.h"
 
 struct results_many { // everything here is borrowed
     const struct scenario *scenario;
@@ -37,14 +34,6 @@ struct results_many_cause {
 
 #define RESULTS_MANY_FINDINGS_MAX 64u
 
-struct results_many_finding {
-    char invariant[16];
-    char hazard[16];
-    enum model_root_cause root;
-    uint32_t runs;
-    uint64_t seed; // of the first run
-};
-
 struct results_many_summary {
     uint32_t n;                       // runs that ended
     uint32_t states[8];               // by enum model_job_state
@@ -60,7 +49,7 @@ struct results_many_summary {
     struct results_spread hit_delay; // of the random starts that met a failure of the history
     struct results_many_cause causes[MODEL_CAUSE_COUNT];
     struct results_backlog backlog;
-    struct results_many_finding findings[RESULTS_MANY_FINDINGS_MAX];
+    struct results_violation findings[RESULTS_MANY_FINDINGS_MAX]; // they borrow from the records
     uint32_t n_findings;
     bool bug; // a finding that no active policy explains
 };
@@ -69,10 +58,18 @@ struct results_many_summary {
 // (results/statistics/compare.h).
 void results_many_count(const struct results_many *many, struct results_many_summary *summary);
 
+// Appends the answer of a screen of `made` runs, with the warnings that go with it. Releases
+// `answer`. `noun` names a run.
+void results_many_add_answer(const struct scenario *scenario, uint32_t made, uint32_t asked,
+                             const char *noun, enum results_color color,
+                             struct results_text *answer, struct document *document);
+// Appends the screen of `recoup run --runs`.
 void results_many_report(const struct results_many *many,
                          const struct results_many_summary *summary,
                          const struct results_style *style, struct results_text *text);
-// One object and a line feed.
+// Writes what every list of runs has of a run, as members of the open object.
+void results_record_json(const struct results_record *record, struct results_json *json);
+// Appends the runs and their summary as one object.
 void results_many_json(const struct results_many *many, const struct results_many_summary *summary,
                        struct results_text *text);
 

@@ -9,8 +9,14 @@
 #include "results/run/many.h"
 #include "util/json.h"
 
-void results_many_put_lost(struct results_json *json, const struct results_record *record)
+void results_record_json(const struct results_record *record, struct results_json *json)
 {
+    results_json_put_string(json, "state",
+                            model_job_state_name((enum model_job_state)record->facts.state));
+    results_json_put_string(json, "outcome", model_outcome_name(results_record_outcome(record)));
+    results_diagnosis_json(&record->facts.diagnosis, json);
+    results_json_put_hex(json, "fingerprint", record->facts.fingerprint,
+                         sizeof(record->facts.fingerprint));
     results_json_put_object(json, "lost_work_by_cause");
     for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
         uint64_t attempts;
@@ -27,19 +33,11 @@ void results_many_put_lost(struct results_json *json, const struct results_recor
     results_json_put_u64(json, "findings", record->facts.findings_total);
 }
 
-static void put_effective_delay(struct results_json *json, const char *key,
-                                const struct results_record *record)
-{
-    int64_t delay_ns = 0;
-    bool is_known = results_record_cost(record, RESULTS_COST_EFFECTIVE_DELAY, &delay_ns);
-
-    results_json_put_optional(json, key, is_known, delay_ns);
-}
-
 static void put_run(struct results_json *json, const struct results_record *record, uint64_t seed,
                     const char *failure)
 {
     int64_t kept;
+    int64_t delay_ns;
 
     results_json_object(json);
     results_json_put_u64(json, "seed", seed);
@@ -48,12 +46,7 @@ static void put_run(struct results_json *json, const struct results_record *reco
         results_json_end_object(json);
         return;
     }
-    results_json_put_string(json, "state",
-                            model_job_state_name((enum model_job_state)record->facts.state));
-    results_json_put_string(json, "outcome", model_outcome_name(results_record_outcome(record)));
-    results_diagnosis_json(&record->facts.diagnosis, json);
-    results_json_put_hex(json, "fingerprint", record->facts.fingerprint,
-                         sizeof(record->facts.fingerprint));
+    results_record_json(record, json);
     results_json_put_bool(json, "expectations_met", record->facts.expectations_met);
     (void)results_record_cost(record, RESULTS_COST_KEPT, &kept);
     results_json_put_i64(json, "finished_kept", kept);
@@ -62,9 +55,10 @@ static void put_run(struct results_json *json, const struct results_record *reco
         results_json_put_optional(json, results_column(c)->name, !record->facts.values[c].null,
                                   record->facts.values[c].value);
     }
-    put_effective_delay(json, "effective_delay_ns", record);
+    const bool has_delay = results_record_cost(record, RESULTS_COST_EFFECTIVE_DELAY, &delay_ns);
+
+    results_json_put_optional(json, "effective_delay_ns", has_delay, delay_ns);
     results_json_end_object(json);
-    results_many_put_lost(json, record);
     results_json_end_object(json);
 }
 
@@ -98,28 +92,11 @@ static void put_causes(struct results_json *json, const struct results_many_summ
     results_json_end_object(json);
 }
 
-static void put_findings(struct results_json *json, const struct results_many *many,
-                         const struct results_many_summary *s)
-{
-    results_json_put_array(json, "findings");
-    for (uint32_t i = 0; i < s->n_findings; i++) {
-        const struct results_many_finding *f = &s->findings[i];
-
-        results_json_object(json);
-        results_json_put_string(json, "invariant", f->invariant);
-        results_json_put_string(json, "hazard", f->hazard[0] != '\0' ? f->hazard : NULL);
-        results_json_put_u64(json, "runs", f->runs);
-        results_json_put_u64(json, "first_seed", f->seed);
-        struct hazard_context context = hazard_context_of_scenario(many->scenario);
-        hazard_violation_json(&context, f->root, json);
-        results_json_end_object(json);
-    }
-    results_json_end_array(json);
-}
-
 static void put_summary(struct results_json *json, const struct results_many *many,
                         const struct results_many_summary *s)
 {
+    const struct hazard_context context = hazard_context_of_scenario(many->scenario);
+
     results_json_put_object(json, "summary");
     results_json_put_u64(json, "runs", s->n);
     results_outcomes_json(&s->overall.outcomes, json);
@@ -142,7 +119,7 @@ static void put_summary(struct results_json *json, const struct results_many *ma
     }
     results_json_end_object(json);
     put_causes(json, s);
-    put_findings(json, many, s);
+    results_violations_json(&context, s->findings, s->n_findings, json);
     results_fault_counts_json(&many->faults, json);
     if (many->scenario->config.history.is_random) {
         results_json_put_object(json, "metrics_if_hit");

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Many runs as a page: what is usual and what is bad luck, and why work was lost.
+// The screen of many runs: what is usual and what is bad luck, and why work was lost.
 #include <inttypes.h>
 #include <math.h>
 
@@ -11,16 +11,18 @@
 #include "results/run/report.h"
 #include "results/run/report_parts.h"
 #include "results/run/rules.h"
-#include "util/table.h"
+#include "util/sort.h"
 #include "util/units.h"
 
-#define LABEL 22u
+#define TAB DOCUMENT_CELL
+#define CAUSE_COLUMNS 62u // of the table of the causes, without its bars
 #define CAUSES_SHOWN 3u // of lost work, without --verbose
 #define RANGE_RUNS 20u // fewer: the range is that of what was seen
 
-static void runs_text(struct results_text *words, uint32_t runs)
+static void note(struct document *document, const char *label, enum results_color color,
+                 struct results_text *words)
 {
-    results_report_plural(words, runs, "run");
+    document_add_colored(document, DOCUMENT_NOTE, label, color, words);
 }
 
 // --- verdict -------------------------------------------------------------------------------------
@@ -33,61 +35,75 @@ static void describe_bad_share(const struct results_outcomes *outcomes, struct r
     }
 }
 
-static void verdict(struct results_page *page, const struct results_many *many,
-                    const struct results_many_summary *s, struct results_text *words)
+void results_many_add_answer(const struct scenario *scenario, uint32_t made, uint32_t asked,
+                             const char *noun, enum results_color color,
+                             struct results_text *answer, struct document *document)
 {
-    results_text_format(words, "%s (%s): ", many->scenario->name,
+    document->label_columns = REPORT_INDENT;
+    if (made < asked) {
+        document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
+                        "Interrupted after %" PRIu32 " of %" PRIu32 " %s%s%s.", made, asked, noun,
+                        asked == 1 ? "" : "s", made > 0 ? "; the results cover only these" : "");
+    }
+    document_add_colored(document, DOCUMENT_ANSWER, NULL, color, answer);
+    document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, "%s",
+                    results_profile_warning(scenario));
+}
+
+static void add_verdict(const struct results_many *many, const struct results_many_summary *s,
+                        const struct results_style *style, struct document *document)
+{
+    struct results_text words = {0};
+
+    results_text_format(&words, "%s (%s): ", many->scenario->name,
                         results_scenario_profile(many->scenario));
     if (s->n == 0) {
-        results_text_add(words, "no run produced a result.");
+        results_text_add(&words, "no run produced a result.");
     } else if (results_fault_counts_lack_hits(&many->faults)) {
-        results_text_add(words, "the sample is too small: ");
-        results_hits_describe_lack(many->faults.hits, words);
-        results_text_char(words, '.');
-        describe_bad_share(&s->overall.outcomes, words);
+        results_text_add(&words, "the sample is too small: ");
+        results_hits_describe_lack(many->faults.hits, &words);
+        results_text_char(&words, '.');
+        describe_bad_share(&s->overall.outcomes, &words);
     } else if (many->faults.hits.runs > 0) {
-        results_hits_describe(many->faults.hits, words);
-        results_text_add(words, ". ");
-        results_summary_describe(&s->overall, &page->style, words);
-        describe_bad_share(&s->overall.outcomes, words);
+        results_hits_describe(many->faults.hits, &words);
+        results_text_add(&words, ". ");
+        results_summary_describe(&s->overall, style, &words);
+        describe_bad_share(&s->overall.outcomes, &words);
     } else {
-        results_summary_describe(&s->overall, &page->style, words);
+        results_summary_describe(&s->overall, style, &words);
     }
     bool misses = results_bounds_have(many->bounds, many->scenario->n_statistical_bounds,
                                       RESULTS_BOUND_MISSED);
-    results_text_add(words, misses ? " The runs miss a bound of `expect`." : "");
-    results_describe_limits(many->scenario, words);
-    results_page_wrap(page, "", 0, s->bug || s->unmet > 0 || misses ? RESULTS_RED : RESULTS_BOLD,
-                      results_text_string(words));
-    results_text_clear(words);
+    results_text_add(&words, misses ? " The runs miss a bound of `expect`." : "");
+    results_describe_limits(many->scenario, &words);
+    results_many_add_answer(many->scenario, many->n, many->asked, "run",
+                            s->bug || s->unmet > 0 || misses ? RESULTS_RED : RESULTS_BOLD, &words,
+                            document);
 }
 
-static void facts(struct results_page *page, const struct results_many *many,
-                  const struct results_many_summary *s, struct results_text *words)
+static void add_states(const struct results_many *many, const struct results_many_summary *s,
+                       struct document *document)
 {
+    struct results_text words = {0};
+
     for (uint32_t i = MODEL_JOB_RUNNING; i <= MODEL_JOB_TIMEOUT; i++) {
         if (s->states[i] > 0) {
-            results_text_format(words, "%s%" PRIu32 " %s",
-                                words->size > 0 ? results_report_dot(page) : "", s->states[i],
+            results_text_format(&words, "%" PRIu32 " %s, ", s->states[i],
                                 model_job_state_name((enum model_job_state)i));
         }
     }
-    results_text_format(words, "%sthe %s failed in %" PRIu32 " of %" PRIu32,
-                        words->size > 0 ? results_report_dot(page) : "",
+    results_text_format(&words, "the %s failed in %" PRIu32 " of %" PRIu32,
                         results_master(many->scenario->config.profile), s->hit, s->n);
     if (many->n > 0) {
-        results_text_format(words, "%sfirst seed %" PRIu64, results_report_dot(page),
-                            many->seeds[0]);
+        results_text_format(&words, ", first seed %" PRIu64, many->seeds[0]);
     }
-    results_page_wrap(page, "", 0, RESULTS_DIM, results_text_string(words));
-    results_text_clear(words);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_VERBOSE, "Runs", &words);
 }
 
 // --- metrics -------------------------------------------------------------------------------------
 
-static void metric_row(struct util_table *table, const struct results_style *style,
-                       const struct results_spread *spread, enum results_cost metric,
-                       const char *label)
+static void add_metric(const struct results_style *style, const struct results_spread *spread,
+                       enum results_cost metric, const char *label, struct results_text *table)
 {
     const double quantiles[] = {spread->p50, spread->p95, (double)spread->max};
     struct util_unit unit = results_cost_unit(metric, fabs(spread->mean));
@@ -95,18 +111,19 @@ static void metric_row(struct util_table *table, const struct results_style *sty
     if (spread->n == 0 || (metric == RESULTS_COST_PRICE && spread->max == 0)) {
         return;
     }
-    util_table_format(table, "%s%s%s%s", label, *unit.name ? " (" : "", unit.name,
-                      *unit.name ? ")" : "");
-    util_table_add(
-        table,
+    results_text_format(table, *unit.name != '\0' ? "%s (%s)" : "%s%s", label, unit.name);
+    results_text_format(
+        table, TAB "%s",
         util_estimate(style, unit, spread->mean, (spread->high_95 - spread->low_95) / 2).text);
     for (size_t i = 0; i < sizeof(quantiles) / sizeof(quantiles[0]); i++) {
         if (*unit.name == '\0') {
-            util_table_format(table, "%.0f", quantiles[i]);
+            results_text_format(table, TAB "%.0f", quantiles[i]);
         } else {
-            util_table_add(table, util_estimate(style, unit, quantiles[i], (double)NAN).text);
+            results_text_format(table, TAB "%s",
+                                util_estimate(style, unit, quantiles[i], (double)NAN).text);
         }
     }
+    results_text_char(table, '\n');
 }
 
 static bool is_shown(enum results_cost metric, bool verbose)
@@ -117,122 +134,99 @@ static bool is_shown(enum results_cost metric, bool verbose)
                          metric == RESULTS_COST_MAKESPAN;
 }
 
-// The delay compares a run with its own fault-free twin, so its range lacks the job's variation.
-static void planning_range(struct results_page *page, const struct results_spread *duration)
+static void add_metrics(const struct results_many_summary *s, const struct results_style *style,
+                        struct document *document)
 {
-    struct util_unit unit = results_cost_unit(RESULTS_COST_MAKESPAN, duration->mean);
+    struct results_text table = {0};
 
-    if (duration->n >= RANGE_RUNS && duration->p95 > duration->p5) {
-        results_text_format(
-            page->text, "  For planning: 90%% of the finished runs take %s to %s %s.\n",
-            util_estimate(&page->style, unit, duration->p5, (double)NAN).text,
-            util_estimate(&page->style, unit, duration->p95, (double)NAN).text, unit.name);
-    }
-}
-
-static void metrics(struct results_page *page, const struct results_many_summary *s)
-{
-    static const char *const heads[] = {"", "mean (95% CI)", "median", "p95", "maximum"};
-    struct util_table table;
-
-    util_table_init(&table, "lrrrr");
-    for (size_t i = 0; i < sizeof(heads) / sizeof(heads[0]); i++) {
-        util_table_add(&table, heads[i]);
-    }
+    results_text_add(&table, TAB "mean (95% CI)" TAB "median" TAB "p95" TAB "maximum\n");
     for (enum results_cost m = 0; m < RESULTS_COST_COUNT; m++) {
-        if (is_shown(m, page->style.verbose)) {
-            metric_row(&table, &page->style, &s->overall.costs[m], m, results_cost_label(m));
+        if (is_shown(m, style->verbose)) {
+            add_metric(style, &s->overall.costs[m], m, results_cost_label(m), &table);
         }
         if (m == RESULTS_COST_EFFECTIVE_DELAY) {
-            metric_row(&table, &page->style, &s->hit_delay, m, "  if hit by the history");
+            add_metric(style, &s->hit_delay, m, "  if hit by the history", &table);
         }
     }
-    results_page_line(page);
-    util_table_finish(&table, 2, page->text);
-    planning_range(page, &s->overall.costs[RESULTS_COST_MAKESPAN]);
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, "lrrrr", &table);
+}
+
+static void add_metric_notes(const struct results_many_summary *s,
+                             const struct results_style *style, struct document *document)
+{
+    const struct results_spread *duration = &s->overall.costs[RESULTS_COST_MAKESPAN];
+    const struct util_unit unit = results_cost_unit(RESULTS_COST_MAKESPAN, duration->mean);
+    struct results_text words = {0};
+
+    // The delay compares a run with its own fault-free twin, so its range lacks the job's
+    // variation.
+    if (duration->n >= RANGE_RUNS && duration->p95 > duration->p5) {
+        results_text_format(&words, "90%% of the finished runs take %s to %s %s.",
+                            util_estimate(style, unit, duration->p5, (double)NAN).text,
+                            util_estimate(style, unit, duration->p95, (double)NAN).text, unit.name);
+        note(document, "Planning", RESULTS_PLAIN, &words);
+    }
     if (s->overall.outcomes.bad > s->overall.outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT]) {
-        results_page_wrap(page, "", 2, RESULTS_DIM,
-                          page->style.verbose
-                              ? RESULTS_EFFECTIVE_DELAY_NOTE " Outage and duration omit such runs."
-                              : RESULTS_EFFECTIVE_DELAY_NOTE " The duration omits such runs.");
+        results_text_format(&words, RESULTS_EFFECTIVE_DELAY_NOTE " %s such runs.",
+                            style->verbose ? "Outage and duration omit" : "The duration omits");
+        note(document, "Delay", RESULTS_DIM, &words);
     }
 }
 
 // --- lost work -----------------------------------------------------------------------------------
 
-static uint32_t next_cause(const struct results_many_summary *s, const bool *shown)
+static bool loses_more(const void *a, const void *b, const void *context)
 {
-    uint32_t found = MODEL_CAUSE_COUNT;
+    const struct results_many_cause *causes = context;
 
-    for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
-        bool larger =
-            found == MODEL_CAUSE_COUNT || s->causes[c].total_ns > s->causes[found].total_ns;
-
-        if (!shown[c] && s->causes[c].runs > 0 && larger) {
-            found = c;
-        }
-    }
-    return found;
+    return causes[*(const enum model_cause *)a].total_ns >
+           causes[*(const enum model_cause *)b].total_ns;
 }
 
-static void causes(struct results_page *page, const struct results_many_summary *s,
-                   struct results_text *words)
+static void add_causes(const struct results_many_summary *s, const struct results_style *style,
+                       struct document *document)
 {
-    enum { TIME = 13, COUNT = 22 };
-    bool shown[MODEL_CAUSE_COUNT] = {false};
-    uint32_t first = next_cause(s, shown);
-    uint32_t room = results_report_bar_room(page, 2 + LABEL + 1 + TIME + COUNT);
+    enum model_cause order[MODEL_CAUSE_COUNT];
+    struct results_text text = {0};
+    struct results_page cells;
     uint32_t n = 0;
 
-    if (first == MODEL_CAUSE_COUNT) {
+    for (enum model_cause c = 0; c < MODEL_CAUSE_COUNT; c++) {
+        order[n] = c;
+        n += s->causes[c].runs > 0;
+    }
+    if (n == 0) {
         return;
     }
-    results_page_line(page);
-    for (uint32_t c = 0; c < MODEL_CAUSE_COUNT; c++) {
-        n += s->causes[c].runs > 0 ? 1 : 0;
-    }
-    if (n > CAUSES_SHOWN && !page->style.verbose) {
-        results_text_format(words, "mean per run, for the largest %u of %" PRIu32 " causes",
-                            CAUSES_SHOWN, n);
-        n = CAUSES_SHOWN;
-    } else {
-        results_text_add(words, "mean per run, by cause");
-    }
-    results_report_paragraph(page, "Lost work", RESULTS_BOLD, words);
-    for (uint32_t c = first; n > 0; c = next_cause(s, shown), n--) {
-        const struct results_many_cause *cause = &s->causes[c];
+    util_sort(order, n, sizeof(*order), loses_more, s->causes);
+    const uint32_t n_shown = n > CAUSES_SHOWN && !style->verbose ? CAUSES_SHOWN : n;
+    const int64_t largest_ns = s->causes[order[0]].total_ns;
+
+    results_page_init(&cells, &text, style);
+    results_text_add(&text, "lost work by cause" TAB TAB "mean per run\n");
+    for (uint32_t i = 0; i < n_shown; i++) {
+        const struct results_many_cause *cause = &s->causes[order[i]];
         char time[RESULTS_PAGE_WIDTH_MIN];
 
-        shown[c] = true;
-        results_text_add(page->text, "  ");
-        results_page_left(page, model_cause_name((enum model_cause)c), LABEL);
-        results_page_bar(page, (uint64_t)cause->total_ns, (uint64_t)s->causes[first].total_ns, room,
-                         RESULTS_YELLOW);
-        results_text_add(page->text, room > 0 ? " " : "");
-        results_page_right(page,
-                           results_slot_time_like(time, cause->total_ns / (int64_t)s->n,
-                                                  s->causes[first].total_ns / (int64_t)s->n),
-                           TIME);
-        results_text_format(words, "in %" PRIu32 " of %" PRIu32 " runs", cause->runs, s->n);
-        results_page_right(page, results_text_string(words), COUNT);
-        results_text_clear(words);
-        results_page_line(page);
+        results_text_format(&text, "%s" TAB, model_cause_name(order[i]));
+        results_page_bar(&cells, (uint64_t)cause->total_ns, (uint64_t)largest_ns,
+                         results_report_bar_room(&cells, CAUSE_COLUMNS), RESULTS_YELLOW);
+        results_text_format(&text, TAB "%s" TAB "in %" PRIu32 " of %" PRIu32 " runs\n",
+                            results_slot_time_like(time, cause->total_ns / s->n, largest_ns / s->n),
+                            cause->runs, s->n);
     }
-    results_text_format(words, "%s: %s", model_cause_name((enum model_cause)first),
-                        results_loss_phrase((enum model_cause)first));
-    results_page_wrap(page, "", 2, RESULTS_DIM, results_text_string(words));
-    results_text_clear(words);
+    if (n_shown < n) {
+        results_text_format(&text, "and %" PRIu32 " more\n", n - n_shown);
+    }
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, "llrr", &text);
+    results_text_format(&text, "%s: %s", model_cause_name(order[0]), results_loss_phrase(order[0]));
+    note(document, "Lost work", RESULTS_DIM, &text);
 }
 
 // --- what to know --------------------------------------------------------------------------------
 
-static void note(struct results_page *page, enum results_color color, struct results_text *words)
-{
-    results_report_paragraph(page, "Note", color, words);
-}
-
-static void findings(struct results_page *page, const struct results_many *many,
-                     const struct results_many_summary *s)
+static void add_findings(const struct results_many *many, const struct results_many_summary *s,
+                         bool has_remedies, struct document *document)
 {
     struct hazard_context context = hazard_context_of_scenario(many->scenario);
     const struct results_causes *causes = &s->overall.outcomes.causes;
@@ -252,19 +246,18 @@ static void findings(struct results_page *page, const struct results_many *many,
                                                 s->cause_seeds[roots[i]]};
 
         results_violations_list(&context, &cause, roots[i] != MODEL_ROOT_UNKNOWN, s->n,
-                                page->style.verbose, &lines);
+                                has_remedies, &lines);
     }
-    results_violations_print(page, "Causes", REPORT_INDENT, &lines);
+    note(document, "Causes", RESULTS_YELLOW, &lines);
     for (uint32_t i = 0; i < s->n_findings; i++) {
-        const struct results_many_finding *f = &s->findings[i];
+        const struct results_violation *f = &s->findings[i];
 
         if (f->root == MODEL_ROOT_UNKNOWN || causes->runs[f->root] == 0) {
-            violations[n++] =
-                (struct results_violation){f->invariant, f->hazard, f->root, f->runs, f->seed};
+            violations[n++] = *f;
         }
     }
-    results_violations_list(&context, violations, n, s->n, page->style.verbose, &lines);
-    results_violations_print(page, "Problems", REPORT_INDENT, &lines);
+    results_violations_list(&context, violations, n, s->n, has_remedies, &lines);
+    note(document, "Problems", RESULTS_YELLOW, &lines);
 }
 
 static bool has_fixed_failure_time(const struct model_config *config)
@@ -284,34 +277,35 @@ static bool has_fixed_failure_time(const struct model_config *config)
 }
 
 // A scenario without `expect` whose runs pass needs no such line.
-static void checks(struct results_page *page, const struct results_many *many,
-                   const struct results_many_summary *s, struct results_text *words)
+static void add_checks(const struct results_many *many, const struct results_many_summary *s,
+                       struct document *document)
 {
+    struct results_text text = {0};
     struct results_judgement judgement = results_judge_many(many);
     const enum util_verdict result = results_judgement_verdict(&judgement);
 
-    results_violations_print(page, "Risk", REPORT_INDENT, &judgement.warnings);
+    note(document, "Risk", RESULTS_YELLOW, &judgement.warnings);
     if (result != UTIL_PASS || many->scenario->expects) {
-        results_text_add(words, result == UTIL_PASS   ? "Passed"
+        results_text_add(&text, result == UTIL_PASS   ? "Passed"
                                 : result == UTIL_FAIL ? "FAILED"
                                                       : "Cannot tell");
         if (result == UTIL_FAIL && s->unmet > 0) {
-            results_text_format(words, " (first: seed %" PRIu64 ")", s->unmet_seed);
+            results_text_format(&text, " (first: seed %" PRIu64 ")", s->unmet_seed);
         }
-        results_report_paragraph(page, "Checks", results_verdict_color(result), words);
+        note(document, "Checks", results_verdict_color(result), &text);
     }
-    results_violations_print(page, "", REPORT_INDENT, &judgement.reasons);
+    note(document, "", RESULTS_YELLOW, &judgement.reasons);
     if (judgement.rejects_output) {
-        results_text_add(words, "the output can be wrong; " SCENARIO_OUTPUT_ADVICE);
-        results_report_paragraph(page, "", RESULTS_RED, words);
+        results_text_add(&text, "the output can be wrong; " SCENARIO_OUTPUT_ADVICE);
+        note(document, "", RESULTS_RED, &text);
     }
     for (uint32_t i = 0; i < many->scenario->n_statistical_bounds; i++) {
         if (many->bounds[i].state == RESULTS_BOUND_MET) {
-            results_bound_describe(&many->bounds[i], words);
-            results_report_paragraph(page, "", RESULTS_GREEN, words);
+            results_bound_describe(&many->bounds[i], &text);
+            note(document, "", RESULTS_GREEN, &text);
         }
     }
-    results_violations_print(page, "", REPORT_INDENT, &judgement.doubts);
+    note(document, "", RESULTS_YELLOW, &judgement.doubts);
     results_judgement_release(&judgement);
 }
 
@@ -331,34 +325,34 @@ static void describe_late_list(const struct results_many *many,
     }
 }
 
-static void warnings(struct results_page *page, const struct results_many *many,
-                     const struct results_many_summary *s, struct results_text *words)
+static void add_warnings(const struct results_many *many, const struct results_many_summary *s,
+                         struct document *document)
 {
+    struct results_text text = {0};
+
     if (s->failed > 0) {
-        runs_text(words, s->failed);
-        results_text_format(words, " produced no result (first: seed %" PRIu64 ").",
+        results_report_plural(&text, s->failed, "run");
+        results_text_format(&text, " produced no result (first: seed %" PRIu64 ").",
                             s->failed_seed);
-        note(page, RESULTS_RED, words);
+        note(document, "Note", RESULTS_RED, &text);
     }
-    results_fault_counts_describe(&many->faults, words);
-    describe_late_list(many, s, words);
-    if (words->size > 0) {
-        note(page, RESULTS_YELLOW, words);
-    }
+    results_fault_counts_describe(&many->faults, &text);
+    describe_late_list(many, s, &text);
+    note(document, "Note", RESULTS_YELLOW, &text);
     if (s->n > 0 && s->hit == 0 && !many->scenario->config.history.has_start) {
-        results_text_format(words, "No %s failed, so these runs say nothing about recovery.",
+        results_text_format(&text, "No %s failed, so these runs say nothing about recovery.",
                             results_master(many->scenario->config.profile));
-        note(page, RESULTS_YELLOW, words);
+        note(document, "Note", RESULTS_YELLOW, &text);
     }
     if (has_fixed_failure_time(&many->scenario->config)) {
-        results_text_add(words, "The failure occurs at the same point in every run. For random "
+        results_text_add(&text, "The failure occurs at the same point in every run. For random "
                                 "times, use --failure TYPE.");
-        note(page, RESULTS_DIM, words);
+        note(document, "Note", RESULTS_DIM, &text);
     }
     if (many->n < RANGE_RUNS) {
-        results_text_format(words, "With fewer than %u runs, p95 is unreliable. Increase --runs.",
+        results_text_format(&text, "With fewer than %u runs, p95 is unreliable. Increase --runs.",
                             RANGE_RUNS);
-        note(page, RESULTS_DIM, words);
+        note(document, "Note", RESULTS_DIM, &text);
     }
 }
 
@@ -366,46 +360,37 @@ void results_many_report(const struct results_many *many,
                          const struct results_many_summary *summary,
                          const struct results_style *style, struct results_text *text)
 {
-    struct results_page page;
-    struct results_text words;
+    struct document document = {0};
+    struct results_text words = {0};
 
-    results_page_init(&page, text, style);
-    results_text_init(&words);
-    results_report_interrupted(&page, many->n, many->asked, "run", &words);
-    verdict(&page, many, summary, &words);
-    results_report_default_profile(&page, many->scenario);
-    if (style->verbose) {
-        facts(&page, many, summary, &words);
-    }
+    add_verdict(many, summary, style, &document);
     if (summary->n > 0) {
-        metrics(&page, summary);
-        causes(&page, summary, &words);
+        add_metrics(summary, style, &document);
+        add_causes(summary, style, &document);
+        add_metric_notes(summary, style, &document);
     }
-    results_page_line(&page);
+    add_states(many, summary, &document);
     if (results_backlog_matters(&summary->backlog)) {
         results_backlog_describe(&summary->backlog, "", &words);
-        results_report_paragraph(&page, "Backlog", RESULTS_YELLOW, &words);
+        note(&document, "Backlog", RESULTS_YELLOW, &words);
     }
-    findings(&page, many, summary);
-    checks(&page, many, summary, &words);
-    warnings(&page, many, summary, &words);
+    add_findings(many, summary, style->verbose, &document);
+    add_checks(many, summary, &document);
+    add_warnings(many, summary, &document);
     results_describe_starts(&many->scenario->config, summary->longest_ns, &words);
-    if (words.size > 0) {
-        results_report_paragraph(&page, "Start", RESULTS_PLAIN, &words);
-    }
+    note(&document, "Start", RESULTS_PLAIN, &words);
     results_describe_assumed_storage(many->scenario, &words);
-    if (words.size > 0) {
-        results_report_paragraph(&page, "Assumed", RESULTS_PLAIN, &words);
-    }
+    note(&document, "Assumed", RESULTS_PLAIN, &words);
     if (summary->n > 0) {
-        results_page_left(&page, "Worst run", REPORT_INDENT);
-        results_text_format(text, "%s --seed %" PRIu64 "\n", many->command, summary->worst_seed);
+        results_text_format(&words, "%s --seed %" PRIu64, many->command, summary->worst_seed);
+        document_add(&document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, "Worst run", &words);
     }
     if (summary->n > 0 && !style->verbose) {
-        results_page_wrap(&page, "More", REPORT_INDENT, RESULTS_DIM,
-                          summary->overall.outcomes.bad > 0 || summary->n_findings > 0
-                              ? "--verbose shows all metrics, and the fix for each known issue."
-                              : "--verbose shows all metrics and causes.");
+        results_text_add(&words,
+                         summary->overall.outcomes.bad > 0 || summary->n_findings > 0
+                             ? "--verbose shows all metrics, and the fix for each known issue."
+                             : "--verbose shows all metrics and causes.");
+        note(&document, "More", RESULTS_DIM, &words);
     }
-    results_text_release(&words);
+    document_finish(&document, style, text);
 }

@@ -35,26 +35,12 @@ void results_report_plural(struct results_text *text, uint64_t count, const char
     results_text_format(text, "%s %s%s", results_count(number, count), noun, count == 1 ? "" : "s");
 }
 
-void results_report_interrupted(struct results_page *page, uint64_t made, uint64_t asked,
-                                const char *noun, struct results_text *words)
+const char *results_profile_warning(const struct scenario *scenario)
 {
-    if (made >= asked) {
-        return;
-    }
-    results_text_format(words, "Interrupted after %" PRIu64 " of %" PRIu64 " %s%s%s.", made, asked,
-                        noun, asked == 1 ? "" : "s",
-                        made > 0 ? "; the results cover only these" : "");
-    results_page_wrap(page, "", 0, RESULTS_YELLOW, results_text_string(words));
-    results_text_clear(words);
-}
-
-void results_report_default_profile(struct results_page *page, const struct scenario *scenario)
-{
-    if (!scenario->profile_given && scenario->config.profile == RECOUP_PROFILE_HARDENED) {
-        results_page_wrap(page, "", 0, RESULTS_YELLOW,
-                          "This is not Flink: the default profile is hardened. To simulate Flink, "
-                          "add `profile: flink-1.20` to the scenario.");
-    }
+    return !scenario->profile_given && scenario->config.profile == RECOUP_PROFILE_HARDENED
+               ? "This is not Flink: the default profile is hardened. To simulate Flink, add "
+                 "`profile: flink-1.20` to the scenario."
+               : "";
 }
 
 // One wrapped paragraph with a label, from words that are given up afterwards.
@@ -84,7 +70,9 @@ static void report_verdict(struct results_page *page, const struct results_run *
     results_run_verdict(run, words);
     results_page_wrap(page, "", 0, verdict_color(run), results_text_string(words));
     results_text_clear(words);
-    results_report_default_profile(page, run->scenario);
+    if (results_profile_warning(run->scenario)[0] != '\0') {
+        results_page_wrap(page, "", 0, RESULTS_YELLOW, results_profile_warning(run->scenario));
+    }
     results_page_line(page);
     results_text_add(words, results_duration(time, r->makespan_ns));
     if (run->faultless_known && run->faultless_makespan_ns != r->makespan_ns) {

@@ -22,11 +22,8 @@ struct report_limits {
 uint32_t results_report_bar_room(const struct results_page *page, uint32_t taken);
 // "1 file", "2 files".
 void results_report_plural(struct results_text *text, uint64_t count, const char *noun);
-// A line where fewer runs were made than asked for: "Interrupted after 7 of 100 runs; ...".
-void results_report_interrupted(struct results_page *page, uint64_t made, uint64_t asked,
-                                const char *noun, struct results_text *words);
-// A warning if the scenario names no profile, because the default is not Flink.
-void results_report_default_profile(struct results_page *page, const struct scenario *scenario);
+// A warning if the scenario names no profile, because the default is not Flink; otherwise "".
+const char *results_profile_warning(const struct scenario *scenario);
 // A phase of an outage in words: "leader election".
 const char *results_report_phase(enum model_phase phase);
 // Between two facts of one line.
