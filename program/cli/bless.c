@@ -137,23 +137,19 @@ static int bless_item(struct bless_command *c, struct campaign_check_item *item)
 {
     static const char *const words[] = {"unchanged", "accepted", "REFUSED", "FAILED", "stopped"};
     enum campaign_bless_status status = CAMPAIGN_BLESS_REFUSED;
-    struct results_text text;
-    struct results_text line;
+    struct results_text text = {0};
+    struct results_text line = {0};
     int code;
 
-    results_text_init(&text);
-    results_text_init(&line);
     campaign_check_load(&c->check, item);
-    if (!item->loaded && campaign_check_is_misplaced(item, &line)) {
-        results_text_format(&text, "      %s", results_text_string(&line));
-        results_text_clear(&line);
-    } else if (!item->loaded) {
-        cli_complain_input(item->scenario.errors, item->scenario.n_errors, NULL);
-        results_text_add(&text, "      the scenario, or a file that it reads, has an error\n");
+    if (!item->loaded) {
+        if (!campaign_check_is_misplaced(item, &text)) {
+            cli_complain_input(item->scenario.errors, item->scenario.n_errors, NULL);
+            results_text_add(&text, "the scenario, or a file that it reads, has an error\n");
+        }
     } else if (!item->has_baseline && item->baseline.holder.n_errors > 0) {
         // Nothing is overwritten that somebody may want to mend.
         cli_complain_input(item->baseline.holder.errors, item->baseline.holder.n_errors, NULL);
-        results_text_add(&text, "      ");
         results_shown(&text, item->baseline_path);
         results_text_add(&text, " cannot be read; fix or remove it\n");
     } else {
@@ -167,7 +163,7 @@ static int bless_item(struct bless_command *c, struct campaign_check_item *item)
                                                                              : words[status]);
     results_shown(&line, item->file->path);
     results_text_char(&line, '\n');
-    results_text_add(&line, results_text_string(&text));
+    results_check_indent(&line, "      ", results_text_string(&text));
     code = cli_output_page(&line);
     results_text_release(&text);
     results_text_release(&line);

@@ -50,8 +50,8 @@ struct check_command {
     struct campaign_check check;
     struct cli_signals signals;
     struct campaign_orphans orphans;
-    struct results_text search_problem; // why some orphans may be missing
-    struct results_check_case *cases; // the items, and then the orphans
+    struct campaign_check_report search;  // of the orphans, if some may be missing
+    struct campaign_check_report **cases; // of the items, and then of the orphans
     uint32_t n_cases;
     struct results_style style;
     enum { FORMAT_TEXT, FORMAT_JSON, FORMAT_MARKDOWN, FORMAT_TAP } format;
@@ -88,45 +88,24 @@ static void tick(void *context, uint64_t ended, uint64_t selected)
     c->drawn = true;
 }
 
-static void fill_case(struct check_command *c, uint32_t index)
-{
-    struct campaign_check_item *item = &c->check.items[index];
-    struct results_check_case *out = &c->cases[index];
-
-    out->path = item->file->path;
-    out->name = item->name;
-    out->skipped = item->report.status == CAMPAIGN_CHECK_SKIPPED;
-    out->open = item->report.status == CAMPAIGN_CHECK_OPEN;
-    out->verdict = out->open ? UTIL_CANNOT_TELL : item->report.verdict;
-    out->code = item->report.code;
-    out->details = results_text_string(&item->report.details);
-    out->json = results_text_string(&item->report.json);
-    out->tables = results_text_string(&item->report.tables);
-    out->tables_from = item->report.tables_from;
-    out->tables_to = item->report.tables_to;
-    out->wall_ns = item->wall_ns;
-    out->drift = item->report.drift;
-    out->trend = &item->report.trend;
-    out->history = results_text_string(&item->report.history);
-}
-
 // Prints the summary once, and the lines of all items whose predecessors have ended.
 static void print_lines(struct check_command *c)
 {
-    struct results_text lines;
+    struct results_text lines = {0};
+    struct document summary = {0};
 
-    results_text_init(&lines);
     if (!c->is_summarized && c->format == FORMAT_TEXT) {
-        campaign_drift_summary(c->cases, c->check.count, &lines);
+        campaign_drift_summary(c->cases, c->check.count, &summary);
+        document_finish(&summary, &c->style, &lines);
+        results_text_add(&lines, lines.size > 0 ? "\n" : "");
         c->is_summarized = true;
     }
     for (; c->next < c->check.count; c->next++) {
         if (c->check.items[c->next].report.status == CAMPAIGN_CHECK_OPEN) {
             break;
         }
-        fill_case(c, c->next);
         if (c->format == FORMAT_TEXT) {
-            results_check_line(&c->cases[c->next], &c->style, &lines);
+            results_check_line(c->cases[c->next], &c->style, &lines);
         }
     }
     if (lines.size > 0 && c->written == CLI_DONE) {
@@ -153,7 +132,7 @@ static void ended(void *context, struct campaign_check_item *item)
 {
     struct check_command *c = context;
 
-    fill_case(c, (uint32_t)(item - c->check.items));
+    (void)item;
     if (c->is_summarized || !campaign_check_awaits_summary(&c->check)) {
         print_lines(c);
     }
@@ -201,36 +180,27 @@ static void tell_skipped_bases(const struct check_command *c)
     }
 }
 
-// A baseline that may serve another folder is left to the check of that folder.
-static void find_orphans(struct check_command *c)
+static void list_cases(struct check_command *c)
 {
-    bool is_complete = campaign_orphans_find(&c->orphans, &c->check);
-    const struct results_check_case in_doubt = {
-        .verdict = UTIL_CANNOT_TELL, .code = CAMPAIGN_CODE_INCOMPLETE, .json = "", .tables = ""};
+    const bool is_complete = campaign_orphans_find(&c->orphans, &c->check);
 
-    c->cases = util_calloc((size_t)c->check.count + c->orphans.count + 1, sizeof(*c->cases));
-    c->n_cases = c->check.count;
+    c->cases = util_calloc((size_t)c->check.count + c->orphans.count + 1,
+                           sizeof(struct campaign_check_report *));
+    for (uint32_t i = 0; i < c->check.count; i++) {
+        c->cases[c->n_cases++] = &c->check.items[i].report;
+    }
     for (uint32_t i = 0; i < c->orphans.count; i++) {
-        struct campaign_orphan *orphan = &c->orphans.list[i];
-        struct results_check_case *out = &c->cases[c->n_cases++];
-
-        *out = orphan->may_be_in_use
-                   ? (struct results_check_case){.skipped = true, .json = "", .tables = ""}
-                   : in_doubt;
-        out->path = orphan->path;
-        out->name = orphan->name;
-        out->is_orphan = true;
-        out->details = results_text_string(&orphan->details);
+        c->cases[c->n_cases++] = campaign_orphan_report(&c->orphans.list[i]);
     }
     if (!is_complete) {
-        struct results_check_case *out = &c->cases[c->n_cases++];
-
-        results_text_add(&c->search_problem, "a baseline may have lost its scenario: ");
-        results_shown(&c->search_problem, c->orphans.message);
-        results_text_char(&c->search_problem, '\n');
-        *out = in_doubt;
-        out->path = out->name = c->arguments->words[0];
-        out->details = results_text_string(&c->search_problem);
+        c->search = (struct campaign_check_report){.path = c->arguments->words[0],
+                                                   .status = CAMPAIGN_CHECK_JUDGED,
+                                                   .verdict = UTIL_CANNOT_TELL,
+                                                   .code = CAMPAIGN_CODE_INCOMPLETE};
+        results_text_add(&c->search.details, "a baseline may have lost its scenario: ");
+        results_shown(&c->search.details, c->orphans.message);
+        results_text_char(&c->search.details, '\n');
+        c->cases[c->n_cases++] = &c->search;
     }
 }
 
@@ -276,7 +246,7 @@ static int prepare(struct check_command *c, const struct cli_program *program)
     for (uint32_t i = 0; i < c->check.count; i++) {
         selected += c->check.items[i].report.status == CAMPAIGN_CHECK_OPEN ? 1 : 0;
     }
-    find_orphans(c);
+    list_cases(c);
     if (c->check.count == 0) {
         complain_of_no_scenario(c);
         return CLI_USAGE;
@@ -296,7 +266,7 @@ static int code_of(const struct check_command *c)
     int code = CLI_DONE;
 
     for (uint32_t i = 0; i < c->n_cases; i++) {
-        code = cli_worse(code, (int)c->cases[i].code);
+        code = cli_worse(code, (int)c->cases[i]->code);
     }
     return code;
 }
@@ -316,7 +286,7 @@ static void annotate(struct check_command *c)
 }
 
 static int write_file(struct check_command *c, const char *option, const char *what,
-                      void (*render)(const struct results_check_case *, uint32_t,
+                      void (*render)(struct campaign_check_report *const *, uint32_t,
                                      struct results_text *))
 {
     const char *path = cli_arguments_value(c->arguments, option);
@@ -334,6 +304,7 @@ static int write_file(struct check_command *c, const char *option, const char *w
 static int report(struct check_command *c)
 {
     struct cli_screen screen;
+    struct document trends = {0};
 
     cli_screen_open(&screen, c->arguments);
     switch (c->format) {
@@ -348,9 +319,10 @@ static int report(struct check_command *c)
         break;
     case FORMAT_TEXT:
         for (uint32_t i = c->check.count; i < c->n_cases; i++) {
-            results_check_line(&c->cases[i], &c->style, &screen.text);
+            results_check_line(c->cases[i], &c->style, &screen.text);
         }
-        campaign_trend_summary(c->cases, c->n_cases, &screen.text);
+        campaign_trend_summary(c->cases, c->n_cases, &trends);
+        document_finish(&trends, &c->style, &screen.text);
         results_check_total(c->cases, c->n_cases, &c->style, &screen.text);
         break;
     }
@@ -370,9 +342,6 @@ static int run(struct check_command *c)
     result = campaign_check_execute(&c->check, c->workers, &events);
     print_lines(c); // those that waited for the summary when the check was interrupted
     erase_progress(c);
-    for (uint32_t i = 0; i < c->check.count; i++) {
-        fill_case(c, i);
-    }
     if (result == CAMPAIGN_CODE_OUTSIDE) {
         cli_complain("%s", c->check.message);
         return CLI_OUTSIDE;
@@ -407,7 +376,7 @@ static int check_execute(const struct cli_program *program, const struct cli_arg
         campaign_check_release(&c.check);
     }
     cli_overrides_release(&c.overrides);
-    results_text_release(&c.search_problem);
+    results_text_release(&c.search.details);
     free(c.cases);
     return code;
 }

@@ -59,7 +59,8 @@ void document_limit(struct document *document, uint32_t first, enum document_len
 void document_append(struct document *document, const struct document *other, uint32_t first,
                      uint32_t end)
 {
-    for (const struct document_block *block = other->blocks + first; first++ < end; block++) {
+    for (uint32_t i = first; i < end; i++) {
+        const struct document_block *block = &other->blocks[i];
         struct results_text text = {0};
         const uint32_t index = document->n_blocks;
 
@@ -76,8 +77,9 @@ bool document_shows(const struct document_block *block, enum document_length len
 
 const char *document_kind_name(enum document_kind kind)
 {
-    static const char *const names[DOCUMENT_KINDS] = {
-        "answer", "text", "lead", "warning", "note", "code", "command", "table", "verbatim"};
+    static const char *const names[DOCUMENT_KINDS] = {"heading", "answer",  "text", "lead",
+                                                      "warning", "note",    "code", "command",
+                                                      "table",   "verbatim"};
 
     return names[kind];
 }
@@ -98,6 +100,7 @@ void document_release(struct document *document)
 static void add_row(struct util_table *table, const char *line, bool are_units)
 {
     for (size_t column = 0; table->alignment[column] != '\0'; column++) {
+        line += strspn(line, DOCUMENT_STRONG);
         const size_t size = strcspn(line, DOCUMENT_CELL "\n");
         const size_t name_size = strcspn(line, DOCUMENT_UNIT DOCUMENT_CELL "\n");
         const size_t unit_start = name_size < size ? name_size + 1 : size;
@@ -143,6 +146,7 @@ static void print_block(const struct document_block *block, uint32_t label_colum
                         struct results_page *page)
 {
     switch (block->kind) {
+    case DOCUMENT_HEADING:
     case DOCUMENT_ANSWER:
         print_paragraphs(block, 0, RESULTS_BOLD, page);
         break;

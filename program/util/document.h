@@ -11,8 +11,12 @@
 // A table is text. Its first line has the headings, each of which may have a unit.
 #define DOCUMENT_CELL "\t"
 #define DOCUMENT_UNIT "\v"
+#define DOCUMENT_STRONG "\f" // begins a cell that Markdown and HTML show in bold
+
+enum document_markup { DOCUMENT_HTML, DOCUMENT_MARKDOWN };
 
 enum document_kind {
+    DOCUMENT_HEADING,  // of the blocks that follow
     DOCUMENT_ANSWER,   // the paragraph that matters most
     DOCUMENT_TEXT,     // a paragraph
     DOCUMENT_LEAD,     // a paragraph that introduces the next block
@@ -73,6 +77,12 @@ void document_print(const struct document *document, uint32_t lines_max, struct 
 // Appends a document as for a terminal, without a limit on its lines, and releases it.
 void document_finish(struct document *document, const struct results_style *style,
                      struct results_text *text);
+// Appends a block as HTML or Markdown, with its text escaped.
+void document_markup_block(const struct document_block *block, enum document_markup markup,
+                           struct results_text *text);
+// Appends all blocks of a document's greatest length in that way, and releases it.
+void document_finish_markup(struct document *document, enum document_markup markup,
+                            struct results_text *text);
 // Frees the blocks. Accepts a zeroed document.
 void document_release(struct document *document);
 

@@ -165,7 +165,8 @@ class Baselines(Case):
                    'Metric Rose Fell Median Largest Largest in '
                    'lost-work 4 1 +100.0% +300.0% j3 attempts 1 0 from 0 from 0 j1 ')
         self.assertEqual(self.recoup('check', '.', codes=(1,)).split('FAIL')[0], summary)
-        self.assertIn(summary, self.recoup('check', '.', '--format', 'md', codes=(1,)))
+        markdown = self.recoup('check', '.', '--format', 'md', codes=(1,))
+        self.assertIn(summary, re.sub(r'(\|[-:]* ?)+', '', markdown))
         self.assertEqual(self.json('check', '.', codes=(1,))['failed'], 5)
 
 

@@ -74,7 +74,7 @@ cluster: {workers: 4, slots: 2}
 ADAPTIVE = 'execution.batch.adaptive.auto-parallelism.enabled'
 ALLOW = '# recoup'  # as a key, it makes a comment
 DUPLICATES = {ALLOW: 'allow SINK-TWICE until 2999-01-01, tested'}
-ONLY_MEANS = r'\AMeans of ci/job.yaml, unchanged .*\n(.*\n){5}1 passed, 0 failed\n\Z'
+ONLY_MEANS = r'\AMeans of ci/job.yaml, unchanged .*\n(.*\n){6}1 passed, 0 failed\n\Z'
 
 
 class Statistical(unittest.TestCase):
@@ -136,7 +136,7 @@ class Statistical(unittest.TestCase):
                 self.assertNotRegex(said, 'JobManager crash .* better')
                 verdict, _, means = said.partition('Means of ')
                 self.assertLessEqual(len(verdict.splitlines()), 20 + 2 * len(change), said)
-                self.assertLessEqual(len(means.splitlines()), 9, said)
+                self.assertLessEqual(len(means.splitlines()), 10, said)
                 for key, value in change.items():
                     self.assertRegex(said, f'(added|changed): {key}: ' if value
                                      else f'removed: {key} ')
@@ -453,12 +453,12 @@ class Statistical(unittest.TestCase):
         for _ in range(2):  # the second check replaces the summary
             said = self.check(changed, 1, '--format', 'md', '--summary', 'summary.md')
         self.assertEqual(said, (self.folder / 'summary.md').read_text())
-        self.assertRegex(said, r'\n\| Graceful shutdown \|.* \*\*[\d.]+ → [\d.]+\*\* ')
+        self.assertRegex(said, r'\n\| Graceful shutdown \|.* \*\*[\d.]+ -&gt; [\d.]+\*\* ')
         for label in ('JobManager crash', 'Node loss', 'Node drain', 'TaskManager loss',
                       'JobManager pause', 'Job duration'):
             self.assertIn(f'\n| {label} |', said)
         self.assertNotIn('hunter2', said)
-        self.assertNotRegex(said, '(?m)^(?!    ).*(<b>|@me)')
+        self.assertNotRegex(re.sub('(?ms)^```$.*?^```$', '', said), '<b>|@me')
 
 
 if __name__ == '__main__':

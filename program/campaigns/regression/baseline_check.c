@@ -186,10 +186,8 @@ void results_baseline_check(const struct scenario_baseline *baseline,
 
 // --- telling -------------------------------------------------------------------------------------
 
-static void tell_change(const struct results_baseline_change *change, uint32_t indent,
-                        struct results_text *text)
+static void tell_change(const struct results_baseline_change *change, struct results_text *text)
 {
-    results_text_repeat(text, " ", indent);
     results_metric_change(change->metric, change->before, change->after, text);
     if (change->within && change->before != change->after) {
         results_text_add(text, ", within its tolerance");
@@ -214,46 +212,40 @@ static void tell_window(const struct results_baseline_check *check, struct resul
 
 static void tell_reasons(const struct results_baseline_check *check,
                          const struct scenario_baseline *baseline,
-                         const struct results_trail *trail, uint32_t indent,
-                         struct results_text *text)
+                         const struct results_trail *trail, struct results_text *text)
 {
     // Another release may know more keys, and so read more out of the same file.
     if (check->scenario_changed && !check->version_changed) {
-        results_text_repeat(text, " ", indent);
         results_text_add(text, "the scenario has changed since its baseline was recorded\n");
     }
     if (check->version_changed) {
-        results_text_repeat(text, " ", indent);
         results_text_format(text,
                             "the baseline is from model %" PRIu32 " (recoup %s), but this is model "
                             "%d (recoup %s)%s\n",
                             baseline->model, baseline->recoup, MODEL_VERSION, trail->version,
                             check->scenario_changed ? "; the scenario may also have changed" : "");
     } else if (!check->scenario_changed && results_sources_differ(baseline->source_digest)) {
-        results_text_repeat(text, " ", indent);
         results_text_add(text, "the baseline is from a build with another source digest\n");
     }
 }
 
-static void tell_changes(const struct results_baseline_check *check, bool fails, uint32_t indent,
+static void tell_changes(const struct results_baseline_check *check, bool fails,
                          struct results_text *text)
 {
     for (uint32_t i = 0; i < check->n_changes; i++) {
         if (check->changes[i].fails == fails) {
-            tell_change(&check->changes[i], indent, text);
+            tell_change(&check->changes[i], text);
         }
     }
 }
 
 void results_baseline_check_text(const struct results_baseline_check *check,
                                  const struct scenario_baseline *baseline,
-                                 const struct results_trail *trail, uint32_t indent,
-                                 struct results_text *text)
+                                 const struct results_trail *trail, struct results_text *text)
 {
     bool metrics_judge = check->scenario_changed || check->version_changed;
 
     if (!check->seed_known) {
-        results_text_repeat(text, " ", indent);
         results_text_format(text, "the baseline has no run with seed %" PRIu64 "\n", trail->seed);
         return;
     }
@@ -263,13 +255,11 @@ void results_baseline_check_text(const struct results_baseline_check *check,
     // What makes the check fail stands first, since that line is the headline in CI systems: what
     // got worse, or else that anything changed at all.
     if (check->turned_wrong) {
-        results_text_repeat(text, " ", indent);
         results_text_add(text, "the run " RESULTS_TURNED_WRONG "\n");
     }
     if (metrics_judge) {
-        tell_changes(check, true, indent, text);
+        tell_changes(check, true, text);
     }
-    results_text_repeat(text, " ", indent);
     if (check->layers == 0 && !check->equal) {
         results_text_add(text, "the values in the baseline do not match its fingerprint");
     } else {
@@ -277,16 +267,15 @@ void results_baseline_check_text(const struct results_baseline_check *check,
     }
     tell_window(check, text);
     results_text_char(text, '\n');
-    tell_reasons(check, baseline, trail, indent, text);
+    tell_reasons(check, baseline, trail, text);
     if (check->state_changed) {
-        results_text_repeat(text, " ", indent);
         results_text_format(text, "state: %s -> %s\n", model_job_state_name(check->state_before),
                             model_job_state_name(trail->state));
     }
     if (!metrics_judge) {
-        tell_changes(check, true, indent, text);
+        tell_changes(check, true, text);
     }
-    tell_changes(check, false, indent, text);
+    tell_changes(check, false, text);
 }
 
 static void change_json(const struct results_baseline_change *change, struct results_json *json)

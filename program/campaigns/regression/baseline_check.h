@@ -51,11 +51,10 @@ void results_baseline_check(const struct scenario_baseline *baseline,
                             const struct results_trail *trail, bool strict,
                             struct results_baseline_check *check);
 
-// What changed as lines, each indented by `indent` blanks. Nothing for an equal run.
+// What changed as lines. Nothing for an equal run.
 void results_baseline_check_text(const struct results_baseline_check *check,
                                  const struct scenario_baseline *baseline,
-                                 const struct results_trail *trail, uint32_t indent,
-                                 struct results_text *text);
+                                 const struct results_trail *trail, struct results_text *text);
 // What changed as one object.
 void results_baseline_check_json(const struct results_baseline_check *check,
                                  struct results_json *json);

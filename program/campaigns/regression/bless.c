@@ -35,20 +35,8 @@ struct blessing {
 
 static bool refuse(struct blessing *b, const char *why)
 {
-    results_text_format(b->text, "      %s\n", why);
+    results_text_format(b->text, "%s\n", why);
     return false;
-}
-
-static void tell_lines(struct blessing *b, const char *lines)
-{
-    while (*lines != '\0') {
-        size_t size = strcspn(lines, "\n");
-
-        results_text_add(b->text, "      ");
-        results_text_bytes(b->text, lines, size);
-        results_text_char(b->text, '\n');
-        lines += size + (lines[size] == '\n' ? 1 : 0);
-    }
 }
 
 // The runs. False: one has no result, or does not do what the scenario expects.
@@ -71,7 +59,7 @@ static bool run_all(struct blessing *b, const uint64_t *seeds, uint32_t n,
         campaign_judged_release(&judged);
         ok = code == CAMPAIGN_CODE_DONE;
         if (!ok) {
-            results_text_format(b->text, "      seed %" PRIu64 ": %s", seeds[i],
+            results_text_format(b->text, "seed %" PRIu64 ": %s", seeds[i],
                                 results_text_string(&details));
             *status = trail->metrics != NULL ? CAMPAIGN_BLESS_REFUSED : CAMPAIGN_BLESS_FAILED;
             (void)refuse(b, code == CAMPAIGN_CODE_BUG
@@ -80,7 +68,7 @@ static bool run_all(struct blessing *b, const uint64_t *seeds, uint32_t n,
                                   "the scenario or its 'expect'");
         }
     }
-    tell_lines(b, ok ? results_text_string(&warnings) : "");
+    results_text_add(b->text, ok ? results_text_string(&warnings) : "");
     results_text_release(&details);
     results_text_release(&warnings);
     return ok;
@@ -103,7 +91,7 @@ static void compare_run(struct blessing *b, const struct results_trail *trail)
 
     results_baseline_check(baseline, trail, true, &compared);
     if (!compared.seed_known) {
-        results_text_format(b->text, "      seed %" PRIu64 " is added\n", trail->seed);
+        results_text_format(b->text, "seed %" PRIu64 " is added\n", trail->seed);
         b->changed = true;
         return;
     }
@@ -111,9 +99,9 @@ static void compare_run(struct blessing *b, const struct results_trail *trail)
         b->changed = true;
         b->layers |= compared.layers;
         if (b->n_trails > 1) {
-            results_text_format(b->text, "      seed %" PRIu64 ":\n", trail->seed);
+            results_text_format(b->text, "seed %" PRIu64 ":\n", trail->seed);
         }
-        results_baseline_check_text(&compared, baseline, trail, 6, b->text);
+        results_baseline_check_text(&compared, baseline, trail, b->text);
     }
 }
 
@@ -123,7 +111,7 @@ static void compare(struct blessing *b)
     const struct scenario_baseline *baseline = &b->item->baseline;
 
     if (!b->item->has_baseline) {
-        results_text_add(b->text, "      new baseline\n");
+        results_text_add(b->text, "new baseline\n");
         b->changed = true;
         return;
     }
@@ -132,8 +120,7 @@ static void compare(struct blessing *b)
     }
     for (uint32_t i = 0; i < baseline->n_runs; i++) {
         if (!has_seed(b, baseline->runs[i].seed)) {
-            results_text_format(b->text, "      seed %" PRIu64 " is removed\n",
-                                baseline->runs[i].seed);
+            results_text_format(b->text, "seed %" PRIu64 " is removed\n", baseline->runs[i].seed);
             b->changed = true;
         }
     }
@@ -143,26 +130,27 @@ static void compare(struct blessing *b)
 
 static void tell_owner(struct blessing *b, const char *owner)
 {
-    results_text_add(b->text, "      the baseline ");
+    results_text_add(b->text, "the baseline ");
     results_shown(b->text, b->item->baseline_path);
     results_text_add(b->text, " belongs to ");
     results_shown(b->text, owner);
     results_text_char(b->text, '\n');
-    tell_lines(b, "To accept a change, make it in that scenario, and bless that one.\n"
-                  "To guard both, change the 'name' of this one, or use another --baselines DIR.\n"
-                  "To replace that scenario, delete its file first.\n");
+    results_text_add(
+        b->text, "To accept a change, make it in that scenario, and bless that one.\n"
+                 "To guard both, change the 'name' of this one, or use another --baselines DIR.\n"
+                 "To replace that scenario, delete its file first.\n");
 }
 
 static void compare_notes(struct blessing *b)
 {
     if (b->item->has_baseline && b->item->baseline.is_outdated) {
-        results_text_add(b->text, "      updates the file to the present format\n");
+        results_text_add(b->text, "updates the file to the present format\n");
         b->changed = true;
     }
     if (b->item->has_baseline && campaign_notes_lack_scenario(b->bless->check, b->item)) {
         char *before = campaign_notes_scenario(b->item->baseline_path);
 
-        results_text_add(b->text, "      records the path of the scenario file");
+        results_text_add(b->text, "records the path of the scenario file");
         if (before != NULL) {
             results_text_add(b->text, ", in place of ");
             results_shown(b->text, before);
@@ -171,7 +159,7 @@ static void compare_notes(struct blessing *b)
         free(before);
         b->changed = true;
     }
-    campaign_unsimulated_text(&b->unsimulated, "      ", b->text);
+    campaign_unsimulated_text(&b->unsimulated, "", b->text);
     b->changed = b->changed || b->unsimulated.n_changes > 0;
 }
 
@@ -208,16 +196,13 @@ static int make_folder(const char *path)
 static bool is_readable(struct blessing *b, const struct results_text *text)
 {
     struct scenario_baseline written;
-    struct results_text errors = {0};
     bool is_valid = scenario_or_exit(scenario_baseline_parse(
                         &written, b->item->baseline_path, text->data, text->size)) == SCENARIO_OK;
 
     if (!is_valid) {
-        results_text_add(&errors, "the baseline was not written, because it would be invalid:\n");
-        results_message(&errors, &written.holder.errors[0], NULL);
-        tell_lines(b, results_text_string(&errors));
+        results_text_add(b->text, "the baseline was not written, because it would be invalid:\n");
+        results_message(b->text, &written.holder.errors[0], NULL);
     }
-    results_text_release(&errors);
     scenario_baseline_release(&written);
     return is_valid;
 }
@@ -258,7 +243,6 @@ static enum campaign_bless_status write_baseline(struct blessing *b,
     results_text_release(&head);
     results_text_release(&text);
     if (error != 0) {
-        results_text_add(b->text, "      ");
         results_shown(b->text, path);
         results_text_format(b->text, ": the baseline could not be written: %s\n", strerror(error));
         return CAMPAIGN_BLESS_FAILED;
@@ -338,6 +322,7 @@ static void compare_sample(struct blessing *b, const struct campaign_sample *sam
     const struct scenario_baseline *old = &b->item->baseline;
     const struct campaign_sample_request *request = &sample->request;
     struct campaign_paired paired = {0};
+    struct document tables = {0};
 
     if (old->n_crashes > 0) {
         campaign_paired_compare(&paired, old, sample);
@@ -351,7 +336,8 @@ static void compare_sample(struct blessing *b, const struct campaign_sample *sam
     b->runs_changed = paired.n_changed > 0 || paired.n_pairs == 0;
     if (paired.n_pairs > 0) {
         campaign_paired_text(&paired, lines);
-        campaign_paired_tables(&paired, false, lines);
+        campaign_paired_tables(&paired, &tables, lines);
+        document_release(&tables);
     }
     if (b->item->has_baseline && old->n_crashes == 0) {
         results_text_add(lines, "replaces a baseline of single seeds, and its tolerances\n");
@@ -375,29 +361,23 @@ static void compare_sample(struct blessing *b, const struct campaign_sample *sam
 static enum campaign_bless_status accept_sample(struct blessing *b, struct campaign_sample *sample,
                                                 struct campaign_judged *judged)
 {
-    struct results_text lines = {0};
-
     if (judged->judgement.rejects_output || judged->code == CAMPAIGN_CODE_BUG) {
-        campaign_judged_failures(judged, &lines);
-        tell_lines(b, results_text_string(&lines));
-        results_text_release(&lines);
+        campaign_judged_failures(judged, b->text);
         return CAMPAIGN_BLESS_REFUSED;
     }
     sample->own_outcome = judged->outcome;
     sample->own_cause = judged->cause;
-    compare_sample(b, sample, &lines);
+    compare_sample(b, sample, b->text);
     if (judged->code != CAMPAIGN_CODE_DONE) {
-        results_text_add(&lines, "warning: check fails until the scenario meets its 'expect':\n");
-        campaign_judged_failures(judged, &lines);
+        results_text_add(b->text, "warning: check fails until the scenario meets its 'expect':\n");
+        campaign_judged_failures(judged, b->text);
     }
-    campaign_judged_warnings(judged, &lines);
+    campaign_judged_warnings(judged, b->text);
     if (b->changed && sample->request.runs < CAMPAIGN_SAMPLE_RUNS_ADVISED) {
-        results_text_format(&lines,
+        results_text_format(b->text,
                             "warning: %" PRIu32 " runs can miss rare failures; use --runs %u\n",
                             sample->request.runs, CAMPAIGN_SAMPLE_RUNS_ADVISED);
     }
-    tell_lines(b, results_text_string(&lines));
-    results_text_release(&lines);
     compare_notes(b);
     if (!b->changed) {
         return CAMPAIGN_BLESS_UNCHANGED;
@@ -421,7 +401,6 @@ static enum campaign_bless_status bless_statistical(struct blessing *b)
                                         : CAMPAIGN_SAMPLE_RUNS_ADVISED,
         .workers = b->bless->workers,
         .events = b->bless->events};
-    struct results_text problems = {0};
     struct campaign_sample sample;
     struct campaign_judged judged = {0};
     enum campaign_bless_status status;
@@ -431,8 +410,7 @@ static enum campaign_bless_status bless_statistical(struct blessing *b)
         (void)refuse(b, "the baseline is statistical; delete it to record single seeds instead");
         return CAMPAIGN_BLESS_REFUSED;
     }
-    code = campaign_sample_run(&sample, b->item, &request, &problems);
-    tell_lines(b, results_text_string(&problems));
+    code = campaign_sample_run(&sample, b->item, &request, b->text);
     if (code == CAMPAIGN_CODE_DONE) {
         campaign_judge_sample(&judged, b->item, &sample, NULL);
     }
@@ -442,7 +420,6 @@ static enum campaign_bless_status bless_statistical(struct blessing *b)
                                                 : CAMPAIGN_BLESS_REFUSED;
     campaign_judged_release(&judged);
     campaign_sample_release(&sample);
-    results_text_release(&problems);
     return status;
 }
 

@@ -115,14 +115,15 @@ void campaign_check_unload(struct campaign_check_item *item)
 static void look_at_item(struct campaign_check *check, struct campaign_check_item *item)
 {
     campaign_check_load(check, item);
-    results_text_init(&item->report.details);
-    results_text_init(&item->report.json);
+    item->report.path = item->file->path;
     if (item->loaded) {
         results_scenario_key(item->scenario.canonical, item->key);
     }
-    item->name = util_strdup(item->loaded ? item->scenario.name : item->file->path);
+    item->report.name = util_strdup(item->loaded ? item->scenario.name : item->file->path);
     if (!is_selected(check, item)) {
         item->report.status = CAMPAIGN_CHECK_SKIPPED;
+    } else {
+        item->report.verdict = UTIL_CANNOT_TELL;
     }
     item->lacks_baseline =
         item->loaded && !item->has_baseline && item->baseline.holder.n_errors == 0;
@@ -164,7 +165,7 @@ static bool names_differ(struct campaign_check *check)
             (void)snprintf(
                 check->message, sizeof(check->message),
                 "%.150s and %.150s are both named %s and would share a baseline; %s", a->file->path,
-                b->file->path, a->name,
+                b->file->path, a->report.name,
                 util_is_same_file(a->file->path, b->file->path)
                     ? "they are the same file, so pass only one"
                     : "change the 'name' of one (a file without a name inherits that of its base)");
@@ -180,11 +181,11 @@ static void release_item(struct campaign_check_item *item)
     campaign_check_unload(item);
     results_text_release(&item->report.details);
     results_text_release(&item->report.json);
-    results_text_release(&item->report.tables);
+    document_release(&item->report.tables);
     results_text_release(&item->report.history);
     free(item->baseline_path);
     free(item->report.drift);
-    free(item->name);
+    free(item->report.name);
 }
 
 // A scenario without a name inherits that of its base, so a baseline of that name may be either's.
@@ -369,7 +370,7 @@ static void tell_crash(struct campaign_check_item *item, const struct campaign_o
     }
     results_json_begin(&json, &report->json);
     results_json_put_string(&json, "path", item->file->path);
-    results_json_put_string(&json, "name", item->name);
+    results_json_put_string(&json, "name", item->report.name);
     results_json_put_string(&json, "status", "failed");
     results_json_put_u64(&json, "code", report->code);
     results_json_put_string(&json, "details", results_text_string(&report->details));
@@ -382,7 +383,7 @@ static bool parent_done(void *context, uint64_t number, const struct campaign_ou
     struct campaign_check_item *item = &e->check->items[number];
     struct campaign_reader reader = {outcome->bytes, outcome->size, 0, false};
 
-    item->wall_ns = outcome->wall_ns;
+    item->report.wall_ns = outcome->wall_ns;
     if (outcome->end == CAMPAIGN_ANSWERED) {
         item->report.status = (enum campaign_check_status)campaign_reader_u32(&reader);
         item->report.code = campaign_reader_u32(&reader);
@@ -419,7 +420,7 @@ static void execute_statistical(struct execution *e, uint32_t workers)
             return;
         }
         campaign_check_statistical(e->check, item, workers, events);
-        item->wall_ns = campaign_clock_ns() - start_ns;
+        item->report.wall_ns = campaign_clock_ns() - start_ns;
         if (item->report.status == CAMPAIGN_CHECK_OPEN) {
             return;
         }

@@ -30,10 +30,13 @@ enum campaign_check_code {
     CAMPAIGN_CODE_OUTSIDE = 7
 };
 
-// What is said about one scenario. The texts may be empty.
+// What is said about one scenario, or about a baseline without one. The texts may be empty.
 struct campaign_check_report {
+    const char *path;
+    char *name;     // the scenario's, or its path where it cannot be loaded
+    bool is_orphan; // it is a baseline without a scenario
     enum campaign_check_status status;
-    enum util_verdict verdict;   // once it is judged
+    enum util_verdict verdict;   // a pass if it is skipped; while it is open, the check cannot tell
     uint32_t code;               // CAMPAIGN_CODE_...: the worst of its runs
     // Reasons why the check cannot tell, unless it fails. `details` has the particulars.
     bool has_untested_bound;     // or fault, or outcome
@@ -41,18 +44,17 @@ struct campaign_check_report {
     bool needs_update;           // the baseline lacks data, or a rule that the scenario has
     struct results_text details; // lines: what is wrong, or worth knowing
     struct results_text json;    // one object
-    // Of a statistical baseline: the tables in Markdown, and the bytes of `details` that they
-    // replace.
-    struct results_text tables;
+    // Of a statistical baseline: the tables, and the bytes of `details` that show them as text.
+    struct document tables;
     size_t tables_from, tables_to;
     struct campaign_drift *drift; // NULL unless a run differs from a single-seed baseline
     struct campaign_trend trend;
-    struct results_text history; // of the baseline, in Markdown
+    struct results_text history; // of the baseline, as the rows of a table
+    int64_t wall_ns;
 };
 
 struct campaign_check_item {
     const struct campaign_file *file;
-    char *name; // the scenario's, or its path where it cannot be loaded
     char *baseline_path;
     // From campaign_check_load to campaign_check_unload, so that a campaign's memory does not grow
     // with what its scenarios hold.
@@ -65,7 +67,6 @@ struct campaign_check_item {
     bool is_statistical;                // its baseline is, and has enough runs
     char key[SCENARIO_BASELINE_DIGEST]; // of the resolved scenario
     struct campaign_check_report report;
-    int64_t wall_ns;
 };
 
 struct campaign_check_options {

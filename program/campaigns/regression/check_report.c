@@ -5,8 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "campaigns/regression/drift.h"
-#include "campaigns/regression/trend.h"
+#include "campaigns/regression/check.h"
 #include "results/run/judge.h"
 #include "util/json.h"
 #include "util/markup.h"
@@ -18,26 +17,30 @@ struct counts {
     enum util_verdict verdict;
 };
 
-static bool is_judged(const struct results_check_case *one)
+static bool is_skipped(const struct campaign_check_report *one)
 {
-    return !one->skipped && !one->open;
+    return one->status == CAMPAIGN_CHECK_SKIPPED;
 }
 
-static struct counts count_all(const struct results_check_case *cases, uint32_t count)
+static bool is_open(const struct campaign_check_report *one)
+{
+    return one->status == CAMPAIGN_CHECK_OPEN;
+}
+
+static struct counts count_all(struct campaign_check_report *const *cases, uint32_t count)
 {
     struct counts n = {0};
 
     for (uint32_t i = 0; i < count; i++) {
-        n.skipped += cases[i].skipped ? 1 : 0;
-        n.open += cases[i].open ? 1 : 0;
-        n.of[cases[i].verdict] += is_judged(&cases[i]) ? 1 : 0;
-        n.verdict = util_verdict_worse(n.verdict, cases[i].verdict);
+        n.skipped += is_skipped(cases[i]) ? 1 : 0;
+        n.open += is_open(cases[i]) ? 1 : 0;
+        n.of[cases[i]->verdict] += cases[i]->status == CAMPAIGN_CHECK_JUDGED ? 1 : 0;
+        n.verdict = util_verdict_worse(n.verdict, cases[i]->verdict);
     }
     return n;
 }
 
-// Every line of `lines` behind `head`.
-static void put_lines(struct results_text *text, const char *head, const char *lines)
+void results_check_indent(struct results_text *text, const char *head, const char *lines)
 {
     while (*lines != '\0') {
         size_t size = strcspn(lines, "\n");
@@ -49,18 +52,18 @@ static void put_lines(struct results_text *text, const char *head, const char *l
     }
 }
 
-void results_check_line(const struct results_check_case *one, const struct results_style *style,
+void results_check_line(struct campaign_check_report *one, const struct results_style *style,
                         struct results_text *text)
 {
     static const char *const labels[] = {
         [UTIL_PASS] = "ok  ", [UTIL_CANNOT_TELL] = "cannot tell", [UTIL_FAIL] = "FAIL"};
     struct results_page page;
 
-    if (one->open || (one->verdict == UTIL_PASS && one->details[0] == '\0')) {
+    if (is_open(one) || (one->verdict == UTIL_PASS && one->details.size == 0)) {
         return;
     }
     results_page_init(&page, text, style);
-    if (one->skipped) {
+    if (is_skipped(one)) {
         results_text_add(text, "skipped");
     } else {
         results_page_color(&page, results_verdict_color(one->verdict), labels[one->verdict]);
@@ -68,10 +71,10 @@ void results_check_line(const struct results_check_case *one, const struct resul
     results_text_add(text, "  ");
     results_shown(text, one->path);
     results_text_char(text, '\n');
-    put_lines(text, "      ", one->details);
+    results_check_indent(text, "      ", results_text_string(&one->details));
 }
 
-void results_check_total(const struct results_check_case *cases, uint32_t count,
+void results_check_total(struct campaign_check_report *const *cases, uint32_t count,
                          const struct results_style *style, struct results_text *text)
 {
     struct counts n = count_all(cases, count);
@@ -96,7 +99,7 @@ void results_check_total(const struct results_check_case *cases, uint32_t count,
     results_text_char(text, '\n');
 }
 
-static void put_orphans(const struct results_check_case *cases, uint32_t count,
+static void put_orphans(struct campaign_check_report *const *cases, uint32_t count,
                         struct results_text *text)
 {
     struct results_json json;
@@ -104,19 +107,19 @@ static void put_orphans(const struct results_check_case *cases, uint32_t count,
     results_json_init(&json, text);
     results_json_array(&json);
     for (uint32_t i = 0; i < count; i++) {
-        if (cases[i].is_orphan) {
+        if (cases[i]->is_orphan) {
             results_json_object(&json);
-            results_json_put_string(&json, "baseline", cases[i].path);
-            results_json_put_string(&json, "name", cases[i].name);
-            results_json_put_string(&json, "details", cases[i].details);
+            results_json_put_string(&json, "baseline", cases[i]->path);
+            results_json_put_string(&json, "name", cases[i]->name);
+            results_json_put_string(&json, "details", results_text_string(&cases[i]->details));
             results_json_end_object(&json);
         }
     }
     results_json_end_array(&json);
 }
 
-void results_check_json(const struct results_check_case *cases, uint32_t count, const char *version,
-                        struct results_text *text)
+void results_check_json(struct campaign_check_report *const *cases, uint32_t count,
+                        const char *version, struct results_text *text)
 {
     struct counts n = count_all(cases, count);
     bool first = true;
@@ -130,9 +133,9 @@ void results_check_json(const struct results_check_case *cases, uint32_t count, 
                         util_verdict_name(n.verdict), n.of[UTIL_PASS], n.of[UTIL_FAIL],
                         n.of[UTIL_CANNOT_TELL], n.skipped, n.open);
     for (uint32_t i = 0; i < count; i++) {
-        if (cases[i].json[0] != '\0') {
+        if (cases[i]->json.size > 0) {
             results_text_add(text, first ? "" : ",");
-            results_text_add(text, cases[i].json);
+            results_text_add(text, results_text_string(&cases[i]->json));
             first = false;
         }
     }
@@ -141,50 +144,46 @@ void results_check_json(const struct results_check_case *cases, uint32_t count, 
     results_text_add(text, "}\n");
 }
 
-// Indented lines are a code block, which no text inside can end, and whose commands can be pasted.
-static void put_code_block(struct results_text *text, const char *lines, size_t size)
+// As code, the details have no markup, and their commands can be pasted.
+static void add_details(const char *lines, size_t size, struct document *document)
 {
     struct results_text shown = {0};
 
     results_shown_lines(&shown, lines, size);
-    put_lines(text, "    ", results_text_string(&shown));
-    results_text_release(&shown);
+    document_add(document, DOCUMENT_VERBATIM, DOCUMENT_SHORTEST, NULL, &shown);
 }
 
-static void markdown_case(const struct results_check_case *one, struct results_text *text)
+static void add_case(struct campaign_check_report *one, struct document *document)
 {
-    size_t size = strlen(one->details);
-    size_t from = one->tables[0] != '\0' ? one->tables_from : size;
-    size_t to = one->tables[0] != '\0' ? one->tables_to : size;
     static const char *const titles[] = {
         [UTIL_PASS] = "Passed", [UTIL_CANNOT_TELL] = "Cannot tell", [UTIL_FAIL] = "Failed"};
+    const char *details = results_text_string(&one->details);
 
-    results_text_format(text, "\n#### %s: ", one->skipped ? "Skipped" : titles[one->verdict]);
-    results_markup_markdown(text, one->path);
-    results_text_add(text, "\n\n");
-    put_code_block(text, one->details, from);
-    if (one->tables[0] != '\0') {
-        results_text_format(text, "\n%s", one->tables);
-        put_code_block(text, one->details + to, size - to);
-    }
+    document_format(document, DOCUMENT_HEADING, DOCUMENT_SHORTEST, "%s: %s",
+                    is_skipped(one) ? "Skipped" : titles[one->verdict], one->path);
+    add_details(details, one->tables_from, document);
+    document_append(document, &one->tables, 0, one->tables.n_blocks);
+    add_details(details + one->tables_to, one->details.size - one->tables_to, document);
 }
 
-void results_check_markdown(const struct results_check_case *cases, uint32_t count,
+void results_check_markdown(struct campaign_check_report *const *cases, uint32_t count,
                             struct results_text *text)
 {
-    const struct results_style plain = {0};
+    struct document document = {0};
 
     results_text_add(text, "### recoup check: ");
-    results_check_total(cases, count, &plain, text);
-    campaign_drift_summary(cases, count, text);
+    results_check_total(cases, count, &(struct results_style){0}, text);
+    results_text_char(text, '\n');
+    campaign_drift_summary(cases, count, &document);
     for (int verdict = UTIL_FAIL; verdict >= UTIL_PASS; verdict--) {
         for (uint32_t i = 0; i < count; i++) {
-            if ((int)cases[i].verdict == verdict && cases[i].details[0] != '\0') {
-                markdown_case(&cases[i], text);
+            if ((int)cases[i]->verdict == verdict && cases[i]->details.size > 0) {
+                add_case(cases[i], &document);
             }
         }
     }
-    campaign_trend_markdown(cases, count, text);
+    campaign_trend_summary(cases, count, &document);
+    document_finish_markup(&document, DOCUMENT_MARKDOWN, text);
 }
 
 // A '#' would begin a directive.
@@ -198,21 +197,21 @@ static void put_tap_name(struct results_text *text, const char *path)
     }
 }
 
-void results_check_tap(const struct results_check_case *cases, uint32_t count,
+void results_check_tap(struct campaign_check_report *const *cases, uint32_t count,
                        struct results_text *text)
 {
     results_text_format(text, "TAP version 13\n1..%" PRIu32 "\n", count);
     for (uint32_t i = 0; i < count; i++) {
-        const struct results_check_case *one = &cases[i];
+        struct campaign_check_report *one = cases[i];
 
         results_text_format(text, "%s %" PRIu32 " - ", one->verdict == UTIL_PASS ? "ok" : "not ok",
                             i + 1);
         put_tap_name(text, one->path);
-        results_text_add(text, one->skipped ? " # SKIP not selected\n" : "\n");
+        results_text_add(text, is_skipped(one) ? " # SKIP not selected\n" : "\n");
         if (one->verdict == UTIL_CANNOT_TELL) {
-            results_text_add(text, one->open ? "# cannot tell: not run\n" : "# cannot tell\n");
+            results_text_add(text, is_open(one) ? "# cannot tell: not run\n" : "# cannot tell\n");
         }
-        put_lines(text, "# ", one->details);
+        results_check_indent(text, "# ", results_text_string(&one->details));
     }
 }
 
@@ -241,7 +240,7 @@ static void put_xml_path(struct results_text *text, const char *path)
     results_text_release(&shown);
 }
 
-static void junit_case(const struct results_check_case *one, struct results_text *text)
+static void junit_case(struct campaign_check_report *one, struct results_text *text)
 {
     static const char *const elements[] = {
         [UTIL_PASS] = "system-out", [UTIL_CANNOT_TELL] = "error", [UTIL_FAIL] = "failure"};
@@ -252,35 +251,35 @@ static void junit_case(const struct results_check_case *one, struct results_text
     put_xml_path(text, one->path);
     results_text_add(text, "\" time=\"");
     put_seconds(text, one->wall_ns);
-    if (!is_judged(one)) {
+    if (one->status != CAMPAIGN_CHECK_JUDGED) {
         results_text_format(text, "\">%s</testcase>\n",
-                            one->skipped ? "<skipped message=\"not selected\"/>"
-                                         : "<error message=\"not run\" type=\"exit-code-4\"/>");
+                            is_skipped(one) ? "<skipped message=\"not selected\"/>"
+                                            : "<error message=\"not run\" type=\"exit-code-4\"/>");
         return;
     }
-    if (one->details[0] == '\0' && one->verdict == UTIL_PASS) {
+    if (one->details.size == 0 && one->verdict == UTIL_PASS) {
         results_text_add(text, "\"/>\n");
         return;
     }
     results_text_format(text, "\">\n    <%s", elements[one->verdict]);
     if (one->verdict != UTIL_PASS) {
         results_text_add(text, " message=\"");
-        put_first_line(text, one->details);
+        put_first_line(text, results_text_string(&one->details));
         results_text_format(text, "\" type=\"exit-code-%" PRIu32 "\"", one->code);
     }
     results_text_char(text, '>');
-    results_markup_lines(text, one->details);
+    results_markup_lines(text, results_text_string(&one->details));
     results_text_format(text, "</%s>\n  </testcase>\n", elements[one->verdict]);
 }
 
-void results_check_junit(const struct results_check_case *cases, uint32_t count,
+void results_check_junit(struct campaign_check_report *const *cases, uint32_t count,
                          struct results_text *text)
 {
     struct counts n = count_all(cases, count);
     int64_t wall_ns = 0;
 
     for (uint32_t i = 0; i < count; i++) {
-        wall_ns += cases[i].wall_ns;
+        wall_ns += cases[i]->wall_ns;
     }
     results_text_format(text,
                         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n"
@@ -290,7 +289,7 @@ void results_check_junit(const struct results_check_case *cases, uint32_t count,
     put_seconds(text, wall_ns);
     results_text_add(text, "\">\n");
     for (uint32_t i = 0; i < count; i++) {
-        junit_case(&cases[i], text);
+        junit_case(cases[i], text);
     }
     results_text_add(text, "</testsuite>\n</testsuites>\n");
 }
@@ -308,17 +307,19 @@ static const char *warnings_of(const char *details)
 }
 
 // Returns the number of annotations.
-static uint32_t annotate(const struct results_check_case *cases, uint32_t count,
+static uint32_t annotate(struct campaign_check_report *const *cases, uint32_t count,
                          enum util_verdict verdict, struct results_text *text)
 {
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < count; i++) {
-        const char *said = verdict == UTIL_PASS ? warnings_of(cases[i].details) : cases[i].details;
+        const char *details = results_text_string(&cases[i]->details);
+        const char *said = verdict == UTIL_PASS ? warnings_of(details) : details;
 
-        if (cases[i].verdict == verdict && said != NULL && is_judged(&cases[i])) {
+        if (cases[i]->verdict == verdict && said != NULL &&
+            cases[i]->status == CAMPAIGN_CHECK_JUDGED) {
             results_text_add(text, verdict == UTIL_PASS ? "::warning file=" : "::error file=");
-            results_markup_annotation(text, cases[i].path, true);
+            results_markup_annotation(text, cases[i]->path, true);
             results_text_add(text, ",line=1,title=recoup check::");
             results_text_add(text, verdict == UTIL_CANNOT_TELL ? "cannot tell: " : "");
             results_markup_annotation(text, said, false);
@@ -330,7 +331,7 @@ static uint32_t annotate(const struct results_check_case *cases, uint32_t count,
 }
 
 // GitHub keeps only the first annotations of each kind, so the failures come first.
-void results_check_annotations(const struct results_check_case *cases, uint32_t count,
+void results_check_annotations(struct campaign_check_report *const *cases, uint32_t count,
                                struct results_text *text)
 {
     uint32_t n_errors = annotate(cases, count, UTIL_FAIL, text);

@@ -141,7 +141,7 @@ static uint32_t check_seed(const struct campaign_check *check, struct campaign_c
     campaign_judged_release(&judged);
     if (compare) {
         results_baseline_check(&item->baseline, trail, check->options.strict, &compared);
-        results_baseline_check_text(&compared, &item->baseline, trail, 0, details);
+        results_baseline_check_text(&compared, &item->baseline, trail, details);
         campaign_drift_add(&item->report.drift, &compared);
         code = worse(code, compared.fails ? CAMPAIGN_CODE_FAILED : CAMPAIGN_CODE_DONE);
     }
@@ -418,14 +418,6 @@ void campaign_check_one(const struct campaign_check *check, struct campaign_chec
 
 // --- against a statistical baseline --------------------------------------------------------------
 
-static void put_tables(struct campaign_check_report *report, const struct campaign_paired *paired)
-{
-    report->tables_from = report->details.size;
-    campaign_paired_tables(paired, false, &report->details);
-    report->tables_to = report->details.size;
-    campaign_paired_tables(paired, true, &report->tables);
-}
-
 // The runs of a sample have other seeds, so they can miss what the scenario's own run shows.
 static bool has_turned_wrong(const struct campaign_check_item *item,
                              const struct campaign_paired *paired,
@@ -516,7 +508,9 @@ static uint32_t report_sample(const struct campaign_check *check, struct campaig
         fails = true;
     }
     campaign_paired_text(paired, details);
-    put_tables(&item->report, paired);
+    item->report.tables_from = details->size;
+    campaign_paired_tables(paired, &item->report.tables, details);
+    item->report.tables_to = details->size;
     if (paired->has_worse_runs && !is_rejected) {
         campaign_sample_repeat(sample, paired->main_type, sample->many.seeds[paired->worst_run],
                                details);

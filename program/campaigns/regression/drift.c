@@ -7,8 +7,10 @@
 
 #include "campaigns/regression/check.h"
 #include "util/allocate.h"
+#include "util/shown.h"
 #include "util/sort.h"
-#include "util/table.h"
+
+#define TAB DOCUMENT_CELL
 
 struct row {
     const char *metric;
@@ -53,14 +55,15 @@ static bool has_more_baselines(const void *left, const void *right, const void *
     return a->rose + a->fell > b->rose + b->fell;
 }
 
-static struct row summarize(const struct results_check_case *cases, uint32_t count, uint32_t metric)
+static struct row summarize(struct campaign_check_report *const *cases, uint32_t count,
+                            uint32_t metric)
 {
     struct row row = {.metric = scenario_metric_at(metric)->name};
     double *changes = util_calloc(count, sizeof(*changes));
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < count; i++) {
-        double percent = cases[i].drift != NULL ? cases[i].drift->percent[metric] : 0;
+        double percent = cases[i]->drift != NULL ? cases[i]->drift->percent[metric] : 0;
 
         if (fabs(percent) > 0) {
             changes[n++] = percent;
@@ -68,7 +71,7 @@ static struct row summarize(const struct results_check_case *cases, uint32_t cou
         }
         if (fabs(percent) > fabs(row.largest_percent)) {
             row.largest_percent = percent;
-            row.largest_in = cases[i].name;
+            row.largest_in = cases[i]->name;
         }
     }
     util_sort(changes, n, sizeof(*changes), is_less, NULL);
@@ -79,40 +82,30 @@ static struct row summarize(const struct results_check_case *cases, uint32_t cou
     return row;
 }
 
-static void add_percent(struct util_table *table, double percent)
+static void add_percent(struct results_text *table, double percent)
 {
-    if (isfinite(percent)) {
-        util_table_format(table, "%+.1f%%", percent);
-    } else {
-        util_table_add(table, "from 0");
-    }
+    results_text_format(table, isfinite(percent) ? "%+.1f%%" TAB : "from 0" TAB, percent);
 }
 
-static void put_table(const struct row *rows, uint32_t n_rows, struct results_text *text)
+static void add_table(const struct row *rows, uint32_t n_rows, struct document *document)
 {
-    static const char *const heads[] = {"Metric", "Rose",    "Fell",
-                                        "Median", "Largest", "Largest in"};
-    struct util_table table;
+    struct results_text table = {0};
 
-    util_table_init(&table, "lrrrrl");
-    for (size_t i = 0; i < sizeof(heads) / sizeof(heads[0]); i++) {
-        util_table_add(&table, heads[i]);
+    results_text_add(&table,
+                     "Metric" TAB "Rose" TAB "Fell" TAB "Median" TAB "Largest" TAB "Largest in\n");
+    for (const struct row *row = rows; row < rows + n_rows; row++) {
+        results_text_format(&table, "%s" TAB "%" PRIu32 TAB "%" PRIu32 TAB, row->metric, row->rose,
+                            row->fell);
+        add_percent(&table, row->median_percent);
+        add_percent(&table, row->largest_percent);
+        results_shown(&table, row->largest_in);
+        results_text_char(&table, '\n');
     }
-    for (uint32_t i = 0; i < n_rows; i++) {
-        util_table_add(&table, rows[i].metric);
-        util_table_format(&table, "%" PRIu32, rows[i].rose);
-        util_table_format(&table, "%" PRIu32, rows[i].fell);
-        add_percent(&table, rows[i].median_percent);
-        add_percent(&table, rows[i].largest_percent);
-        util_table_add(&table, rows[i].largest_in);
-    }
-    // Four spaces also make it a code block in Markdown.
-    util_table_finish(&table, 4, text);
-    results_text_char(text, '\n');
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, "lrrrrl", &table);
 }
 
-void campaign_drift_summary(const struct results_check_case *cases, uint32_t count,
-                            struct results_text *text)
+void campaign_drift_summary(struct campaign_check_report *const *cases, uint32_t count,
+                            struct document *document)
 {
     struct row rows[RESULTS_BASELINE_METRICS_MAX];
     uint32_t n_rows = 0;
@@ -120,8 +113,8 @@ void campaign_drift_summary(const struct results_check_case *cases, uint32_t cou
     uint32_t n_bugs = 0;
 
     for (uint32_t i = 0; i < count; i++) {
-        n_changed += cases[i].drift != NULL ? 1 : 0;
-        n_bugs += cases[i].code == CAMPAIGN_CODE_BUG ? 1 : 0;
+        n_changed += cases[i]->drift != NULL ? 1 : 0;
+        n_bugs += cases[i]->code == CAMPAIGN_CODE_BUG ? 1 : 0;
     }
     if (n_changed < CAMPAIGN_DRIFT_BASELINES_MIN) {
         return;
@@ -131,15 +124,16 @@ void campaign_drift_summary(const struct results_check_case *cases, uint32_t cou
         n_rows += rows[n_rows].largest_in != NULL ? 1 : 0;
     }
     if (n_bugs > 0) {
-        results_text_format(text, "An invariant is violated in %" PRIu32 " scenario%s.\n", n_bugs,
-                            n_bugs == 1 ? "" : "s");
+        document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST,
+                        "An invariant is violated in %" PRIu32 " scenario%s.", n_bugs,
+                        n_bugs == 1 ? "" : "s");
     }
-    results_text_format(text, "%" PRIu32 " scenarios differ from their baselines. %s\n\n",
-                        n_changed,
-                        n_rows > 0 ? "Changes beyond the tolerance:"
-                                   : "All metrics are within tolerance.");
+    document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST,
+                    "%" PRIu32 " scenarios differ from their baselines. %s", n_changed,
+                    n_rows > 0 ? "Changes beyond the tolerance:"
+                               : "All metrics are within tolerance.");
     if (n_rows > 0) {
         util_sort(rows, n_rows, sizeof(*rows), has_more_baselines, NULL);
-        put_table(rows, n_rows, text);
+        add_table(rows, n_rows, document);
     }
 }

@@ -17,8 +17,8 @@ struct campaign_drift {
 
 // Adds one seed. The first one that differs allocates `*drift`, which the caller frees.
 void campaign_drift_add(struct campaign_drift **drift, const struct results_baseline_check *check);
-// Appends the summary and an empty line, or nothing if too few cases have a drift.
-void campaign_drift_summary(const struct results_check_case *cases, uint32_t count,
-                            struct results_text *text);
+// Appends the summary, or nothing if too few cases have a drift.
+void campaign_drift_summary(struct campaign_check_report *const *cases, uint32_t count,
+                            struct document *document);
 
 #endif

@@ -72,10 +72,11 @@ static void add_baseline(struct campaign_orphans *orphans, const char *path)
     UTIL_ARRAY_RESERVE(orphans->list, orphans->capacity, orphans->count + 1);
     struct campaign_orphan *added = &orphans->list[orphans->count++];
 
-    *added = (struct campaign_orphan){.path = util_strdup(path),
-                                      .name = util_strndup(name, strlen(name) - strlen(ENDING)),
-                                      .device = status.st_dev,
-                                      .inode = status.st_ino};
+    *added =
+        (struct campaign_orphan){.path = util_strdup(path),
+                                 .report.name = util_strndup(name, strlen(name) - strlen(ENDING)),
+                                 .device = status.st_dev,
+                                 .inode = status.st_ino};
 }
 
 static bool add_folder(struct campaign_orphans *orphans, const char *folder)
@@ -121,7 +122,7 @@ static struct campaign_orphan *baseline_of(struct campaign_orphans *orphans,
     bool exists = true;
 
     for (uint32_t i = 0; found == NULL && i < orphans->count; i++) {
-        found = strcmp(orphans->list[i].name, name) == 0 ? &orphans->list[i] : NULL;
+        found = strcmp(orphans->list[i].report.name, name) == 0 ? &orphans->list[i] : NULL;
     }
     if (found == NULL || check->options.baselines != NULL) {
         return found;
@@ -149,9 +150,9 @@ static struct campaign_orphan *namesake_of(struct campaign_orphans *orphans,
 
 static void explain(struct campaign_orphan *orphan, const char *path, const char *reason)
 {
-    if (orphan != NULL && orphan->details.size == 0) {
-        results_shown(&orphan->details, path);
-        results_text_format(&orphan->details, " %s\n", reason);
+    if (orphan != NULL && orphan->report.details.size == 0) {
+        results_shown(&orphan->report.details, path);
+        results_text_format(&orphan->report.details, " %s\n", reason);
     }
 }
 
@@ -289,8 +290,9 @@ static void locate(struct campaign_orphan *orphan, const struct campaign_check_o
 
     if (scenario == NULL) {
         orphan->may_be_in_use = true;
-        results_text_add(&orphan->details, "recoup bless of that scenario records its path, so "
-                                           "that check can tell\n");
+        results_text_add(&orphan->report.details,
+                         "recoup bless of that scenario records its path, so "
+                         "that check can tell\n");
     } else {
         orphan->may_be_in_use = !is_below_checked(options, scenario);
         orphan->is_owned = orphan->may_be_in_use && util_is_file(scenario);
@@ -306,8 +308,8 @@ static void locate(struct campaign_orphan *orphan, const struct campaign_check_o
 static void release_one(struct campaign_orphan *orphan)
 {
     free(orphan->path);
-    free(orphan->name);
-    results_text_release(&orphan->details);
+    free(orphan->report.name);
+    results_text_release(&orphan->report.details);
 }
 
 static bool path_before(const void *left, const void *right, const void *context)
@@ -333,7 +335,7 @@ static void conclude(struct campaign_orphans *orphans, const struct campaign_che
             locate(&orphan, options);
         }
         if (!is_complete || orphan.is_owned ||
-            (options->name != NULL && fnmatch(options->name, orphan.name, 0) != 0)) {
+            (options->name != NULL && fnmatch(options->name, orphan.report.name, 0) != 0)) {
             release_one(&orphan);
             continue;
         }
@@ -343,10 +345,11 @@ static void conclude(struct campaign_orphans *orphans, const struct campaign_che
 
         results_text_add(&details, orphan.may_be_in_use ? "no checked scenario is named '"
                                                         : "this baseline has lost its scenario '");
-        results_shown(&details, orphan.name);
-        results_text_format(&details, "'; %s\n%s", advice, results_text_string(&orphan.details));
-        results_text_release(&orphan.details);
-        orphan.details = details;
+        results_shown(&details, orphan.report.name);
+        results_text_format(&details, "'; %s\n%s", advice,
+                            results_text_string(&orphan.report.details));
+        results_text_release(&orphan.report.details);
+        orphan.report.details = details;
         orphans->list[kept++] = orphan;
     }
     orphans->count = kept;
@@ -377,6 +380,18 @@ bool campaign_orphans_find(struct campaign_orphans *orphans, const struct campai
     }
     conclude(orphans, options, ok);
     return ok;
+}
+
+struct campaign_check_report *campaign_orphan_report(struct campaign_orphan *orphan)
+{
+    struct campaign_check_report *report = &orphan->report;
+
+    report->path = orphan->path;
+    report->is_orphan = true;
+    report->status = orphan->may_be_in_use ? CAMPAIGN_CHECK_SKIPPED : CAMPAIGN_CHECK_JUDGED;
+    report->verdict = orphan->may_be_in_use ? UTIL_PASS : UTIL_CANNOT_TELL;
+    report->code = (uint32_t)util_verdict_exit_code(report->verdict);
+    return report;
 }
 
 void campaign_orphans_release(struct campaign_orphans *orphans)

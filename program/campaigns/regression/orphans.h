@@ -13,8 +13,7 @@
 
 struct campaign_orphan {
     char *path;
-    char *name;                  // of the scenario that it was recorded for
-    struct results_text details; // lines: what became of the scenario, and what to do
+    struct campaign_check_report report; // has the name, and what became of the scenario
     // --baselines can serve any folder, and the baseline records no path in a checked one.
     bool may_be_in_use;
     uint64_t device, inode;
@@ -30,6 +29,9 @@ struct campaign_orphans {
 // Finds those of a prepared check. Returns false with a `message` if a folder cannot be searched;
 // the list is then empty. It must be released in both cases.
 bool campaign_orphans_find(struct campaign_orphans *orphans, const struct campaign_check *check);
+// Completes and returns the report of one. A check of another folder may use it, so it may be
+// skipped.
+struct campaign_check_report *campaign_orphan_report(struct campaign_orphan *orphan);
 // Frees the list. Accepts a zeroed one.
 void campaign_orphans_release(struct campaign_orphans *orphans);
 

@@ -6,6 +6,7 @@
 
 #include "campaigns/regression/sample.h"
 #include "campaigns/regression/significance.h"
+#include "util/document.h"
 
 enum campaign_verdict {
     CAMPAIGN_VERDICT_UNCHANGED, // every run has the recorded result
@@ -113,16 +114,15 @@ bool campaign_paired_tell_unknown_issues(const struct campaign_paired *paired,
 
 // Returns the name of a rating in JSON.
 const char *campaign_rating_name(enum campaign_rating rating);
-// Returns the words for a rating in a table.
-const char *campaign_rating_label(enum campaign_rating rating);
 // Rounds a mean. That of an edited baseline can be at the limits of the type.
 int64_t campaign_paired_round(double value);
 // Appends the verdict, the changed settings, the causes, and the known issues that fail the check
 // with their fixes; nothing if nothing changed.
 void campaign_paired_text(const struct campaign_paired *paired, struct results_text *text);
-// Appends the results before and after, for a terminal or as Markdown; nothing if no run changed.
-void campaign_paired_tables(const struct campaign_paired *paired, bool is_markdown,
-                            struct results_text *text);
+// Appends the results before and after as tables, and as lines for a terminal; nothing if no run
+// changed. The lines omit the runs without a failure if none of those changed.
+void campaign_paired_tables(const struct campaign_paired *paired, struct document *document,
+                            struct results_text *lines);
 // Appends warnings for other new known issues, a few more bad outcomes, and cut-off runs.
 void campaign_paired_warnings(const struct campaign_paired *paired, struct results_text *text);
 // Writes the comparison as one object.

@@ -20,11 +20,6 @@ const char *campaign_rating_name(enum campaign_rating rating)
     return names[rating];
 }
 
-const char *campaign_rating_label(enum campaign_rating rating)
-{
-    return rating == CAMPAIGN_RATING_PRICE ? "offset by gains" : campaign_rating_name(rating);
-}
-
 int64_t campaign_paired_round(double value)
 {
     return llround(fmax(-9e18, fmin(9e18, value)));

@@ -6,22 +6,22 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "campaigns/regression/check.h"
 #include "models/version.h"
 #include "scenarios/loader/loader.h"
 #include "sim/assert.h"
 #include "util/allocate.h"
-#include "util/markup.h"
 #include "util/shown.h"
 #include "util/sort.h"
-#include "util/table.h"
 
 #define NANO 1e9
 #define PPM 1e6
 #define FEW_CASES 3u      // get a table each
 #define CHANGES_SHOWN 10u // of more cases
-#define ENTRIES_SHOWN 12u // in Markdown, besides the first
+#define ENTRIES_SHOWN 12u // of a history, besides the first
 #define MOVED_SHARE 0.005 // a smaller change is printed as 0%
 #define MARK "*"
+#define TAB DOCUMENT_CELL
 
 // --- the means -----------------------------------------------------------------------------------
 
@@ -203,20 +203,6 @@ static double largest_change(const struct campaign_trend *trend)
     return largest;
 }
 
-static void describe_scope(const struct scenario_baseline_means *means, struct results_text *text)
-{
-    results_text_add(text, means->is_of_seeds
-                               ? "The means are those of the recorded seeds.\n"
-                               : "Lost work and delay follow a JobManager crash, and TM loss is "
-                                 "the work lost with\na TaskManager. I/O is that without a "
-                                 "failure. Bad runs are of all failure types.\n");
-}
-
-#define KIND_NOTE                                                                                  \
-    "Entries of the other kind of baseline, single-seed or statistical, are omitted.\n"
-#define MARK_NOTE                                                                                  \
-    MARK " Another model or number of runs, so the job need not be the cause of a change.\n"
-
 // --- one baseline --------------------------------------------------------------------------------
 
 static void put_means(const struct scenario_baseline_means *means, struct results_json *json)
@@ -256,65 +242,43 @@ static void put_history(const struct scenario_baseline *baseline,
     results_json_end_object(json);
 }
 
-static void add_markdown_row(const char *label, const struct scenario_baseline_means *means,
-                             const struct scenario_baseline_means *now, struct results_text *text)
+// Completes a row that has its label.
+static void add_means(const struct scenario_baseline_means *means, struct results_text *rows)
 {
-    results_text_add(text, "| ");
-    results_markup_markdown(text, label);
-    if (!is_comparable(means, now)) {
-        results_text_format(text, " \\" MARK " (model %" PRIu32 ", %" PRIu32 " %s)", means->model,
-                            means->runs, means->is_of_seeds ? "seeds" : "runs");
-    }
     for (enum scenario_mean mean = 0; mean < SCENARIO_MEAN_COUNT; mean++) {
-        results_text_format(text, " | %s", number_of(means, mean).text);
+        results_text_format(rows, TAB "%s", number_of(means, mean).text);
     }
-    results_text_add(text, " |\n");
+    results_text_char(rows, '\n');
 }
 
-static void add_markdown(const struct campaign_trend *trend,
-                         const struct scenario_baseline *baseline, struct results_text *text)
+static void add_entries(struct campaign_trend *trend, const struct scenario_baseline *baseline,
+                        struct results_text *rows)
 {
-    bool has_mark = false;
-
-    results_text_add(text, "| Accepted for");
-    for (enum scenario_mean mean = 0; mean < SCENARIO_MEAN_COUNT; mean++) {
-        const struct scenario_mean_info *info = scenario_mean_info(mean);
-
-        results_text_format(text, info->unit[0] != '\0' ? " | %s (%s)" : " | %s%s", info->title,
-                            info->unit);
-    }
-    results_text_add(text, " |\n|---|--:|--:|--:|--:|--:|--:|\n");
     for (uint32_t i = 0, n = 0; i < baseline->n_reasons; i++) {
-        const struct scenario_baseline_reason *entry = &baseline->reasons[i];
+        const struct scenario_baseline_means *means = &baseline->reasons[i].means;
 
-        if (!is_of_kind(&entry->means, &trend->now)) {
+        if (!is_of_kind(means, &trend->now)) {
             continue;
         }
         if (++n == 1 || n + ENTRIES_SHOWN > trend->n_entries) {
-            add_markdown_row(entry->why, &entry->means, &trend->now, text);
-            has_mark = has_mark || !is_comparable(&entry->means, &trend->now);
+            results_shown(rows, baseline->reasons[i].why);
+            if (!is_comparable(means, &trend->now)) {
+                results_text_format(rows, " " MARK " (model %" PRIu32 ", %" PRIu32 " %s)",
+                                    means->model, means->runs,
+                                    means->is_of_seeds ? "seeds" : "runs");
+                trend->has_marked_entry = true;
+            }
+            add_means(means, rows);
         } else if (n == 2) {
-            results_text_format(text, "| %" PRIu32 " more in the baseline | | | | | | |\n",
+            results_text_format(rows, "%" PRIu32 " more in the baseline\n",
                                 trend->n_entries - ENTRIES_SHOWN - 1);
         }
     }
-    add_markdown_row("This check", &trend->now, &trend->now, text);
-    if (trend->n_entries > 0) {
-        results_text_add(text, "| **Change since the first**");
-        for (enum scenario_mean mean = 0; mean < SCENARIO_MEAN_COUNT; mean++) {
-            results_text_format(text, " | **%s**", describe_change(trend, mean).text);
-        }
-        results_text_add(text, " |\n");
-    }
-    results_text_add(text, "\n");
-    describe_scope(&trend->now, text);
-    results_text_add(text, trend->has_other_kind ? KIND_NOTE : "");
-    results_text_add(text, has_mark ? "\n\\" MARK_NOTE : "");
 }
 
 void campaign_trend_make(struct campaign_trend *trend, const struct scenario_baseline *baseline,
                          const struct scenario_baseline_means *now, struct results_json *json,
-                         struct results_text *markdown)
+                         struct results_text *rows)
 {
     *trend = (struct campaign_trend){.now = *now};
     for (uint32_t i = 0; i < baseline->n_reasons; i++) {
@@ -326,168 +290,172 @@ void campaign_trend_make(struct campaign_trend *trend, const struct scenario_bas
         trend->has_other_kind |= means->runs > 0 && !is_of_kind(means, now);
     }
     put_history(baseline, now, json);
-    add_markdown(trend, baseline, markdown);
+    add_entries(trend, baseline, rows);
 }
 
 // --- all cases -----------------------------------------------------------------------------------
 
-struct selection {
-    uint32_t *cases; // with a trend, by their largest change
-    uint32_t n, n_with_entries, n_moved, n_shown;
-};
-
 static bool has_moved_more(const void *a, const void *b, const void *context)
 {
-    const struct results_check_case *cases = context;
-
-    return largest_change(cases[*(const uint32_t *)a].trend) >
-           largest_change(cases[*(const uint32_t *)b].trend);
+    (void)context;
+    return largest_change(&(*(struct campaign_check_report *const *)a)->trend) >
+           largest_change(&(*(struct campaign_check_report *const *)b)->trend);
 }
 
-static struct selection select_cases(const struct results_check_case *cases, uint32_t count)
+static void add_headings(const char *corner, bool has_units, struct results_text *table)
 {
-    struct selection s = {.cases = util_calloc((size_t)count + 1, sizeof(*s.cases))};
+    results_text_add(table, corner);
+    for (enum scenario_mean mean = 0; mean < SCENARIO_MEAN_COUNT; mean++) {
+        const struct scenario_mean_info *info = scenario_mean_info(mean);
 
-    for (uint32_t i = 0; i < count; i++) {
-        if (cases[i].trend != NULL && cases[i].trend->now.runs > 0) {
-            s.cases[s.n++] = i;
-            s.n_with_entries += cases[i].trend->n_entries > 0;
-            s.n_moved += largest_change(cases[i].trend) >= MOVED_SHARE;
+        results_text_format(table, TAB "%s", info->title);
+        if (has_units && info->unit[0] != '\0') {
+            results_text_format(table, DOCUMENT_UNIT "%s", info->unit);
         }
     }
-    util_sort(s.cases, s.n, sizeof(*s.cases), has_moved_more, cases);
-    s.n_shown = s.n <= FEW_CASES ? s.n : s.n_moved < CHANGES_SHOWN ? s.n_moved : CHANGES_SHOWN;
-    return s;
+    results_text_char(table, '\n');
 }
 
-static void begin_table(struct util_table *table, const char *corner)
+static bool is_marked(const struct campaign_trend *trend)
 {
-    util_table_init(table, "lrrrrrr");
-    util_table_add(table, corner);
-    for (enum scenario_mean mean = 0; mean < SCENARIO_MEAN_COUNT; mean++) {
-        util_table_add(table, scenario_mean_info(mean)->title);
-    }
+    return trend->n_entries > 0 && !is_comparable(&trend->first, &trend->now);
 }
 
-static void add_means(struct util_table *table, const char *label,
-                      const struct scenario_baseline_means *means)
+static void add_changes(const char *label, const struct campaign_trend *trend,
+                        struct results_text *table)
 {
-    util_table_add(table, label);
+    results_shown(table, label);
+    results_text_add(table, is_marked(trend) ? " " MARK : "");
     for (enum scenario_mean mean = 0; mean < SCENARIO_MEAN_COUNT; mean++) {
-        util_table_add(table, number_of(means, mean).text);
+        results_text_format(table, TAB DOCUMENT_STRONG "%s", describe_change(trend, mean).text);
     }
+    results_text_char(table, '\n');
 }
 
-static bool add_changes(struct util_table *table, const char *label,
-                        const struct campaign_trend *trend)
+// The greatest length lists the entries of the history, and the others only the first one.
+static void add_one(struct campaign_check_report *one, enum document_length length,
+                    struct document *document)
 {
-    const bool is_marked = !is_comparable(&trend->first, &trend->now);
+    const struct campaign_trend *trend = &one->trend;
+    const bool has_moved = (trend->n_entries > 0 && largest_change(trend) > 0) || is_marked(trend);
+    const bool lists_all = length == DOCUMENT_VERBOSE;
+    const uint32_t first = document->n_blocks;
+    struct results_text text = {0};
 
-    util_table_format(table, "%s%s", label, is_marked ? " " MARK : "");
-    for (enum scenario_mean mean = 0; mean < SCENARIO_MEAN_COUNT; mean++) {
-        util_table_add(table, describe_change(trend, mean).text);
+    results_text_add(&text, "Means of ");
+    results_shown(&text, one->path);
+    results_text_add(&text, has_moved              ? ":"
+                            : trend->n_entries > 0 ? ", unchanged since the first bless:"
+                                                   : "; the next bless starts their history:");
+    document_add(document, DOCUMENT_LEAD, length, NULL, &text);
+    add_headings(lists_all ? "Accepted for" : "", true, &text);
+    if (lists_all) {
+        results_text_add(&text, results_text_string(&one->history));
+    } else if (has_moved) {
+        results_text_add(&text, "First bless");
+        add_means(&trend->first, &text);
     }
-    return is_marked;
-}
-
-// Returns whether the table has a mark.
-static bool print_one(const struct results_check_case *one, struct results_text *text)
-{
-    const struct campaign_trend *trend = one->trend;
-    const bool has_moved = trend->n_entries > 0 && (largest_change(trend) > 0 ||
-                                                    !is_comparable(&trend->first, &trend->now));
-    struct util_table table;
-    bool is_marked = false;
-
-    results_text_add(text, "Means of ");
-    results_shown(text, one->path);
-    results_text_add(text, has_moved              ? ":\n"
-                           : trend->n_entries > 0 ? ", unchanged since the first bless:\n"
-                                                  : "; the next bless starts their history:\n");
-    begin_table(&table, "");
-    util_table_add(&table, "");
-    for (enum scenario_mean mean = 0; mean < SCENARIO_MEAN_COUNT; mean++) {
-        util_table_add(&table, scenario_mean_info(mean)->unit);
-    }
+    results_text_add(&text, "Now");
+    add_means(&trend->now, &text);
     if (has_moved) {
-        add_means(&table, "First bless", &trend->first);
+        add_changes(lists_all ? "Change since the first" : "Change", trend, &text);
     }
-    add_means(&table, "Now", &trend->now);
-    if (has_moved) {
-        is_marked = add_changes(&table, "Change", trend);
-    }
-    util_table_finish(&table, 2, text);
-    results_text_add(text, trend->has_other_kind ? KIND_NOTE : "");
-    return is_marked;
+    document_add(document, DOCUMENT_TABLE, length, "lrrrrrr", &text);
+    document_limit(document, first, length);
 }
 
-static bool print_changes(const struct results_check_case *cases, const struct selection *s,
-                          struct results_text *text)
+static void add_largest(struct campaign_check_report *const *sorted, uint32_t n, uint32_t n_moved,
+                        struct document *document)
 {
-    struct util_table table;
-    bool is_marked = false;
+    struct results_text table = {0};
+    uint32_t n_with_entries = 0;
 
-    begin_table(&table, "");
-    for (uint32_t i = 0; i < s->n_shown; i++) {
-        is_marked |= add_changes(&table, cases[s->cases[i]].name, cases[s->cases[i]].trend);
+    for (uint32_t i = 0; i < n; i++) {
+        n_with_entries += sorted[i]->trend.n_entries > 0;
     }
-    util_table_finish(&table, 2, text);
-    return is_marked;
-}
-
-static void describe_moved(const struct selection *s, struct results_text *text)
-{
-    if (s->n_with_entries == 0) {
-        results_text_add(text, "No baseline has a history of its means yet; the next bless starts "
-                               "one.\n");
+    if (n_with_entries == 0) {
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
+                        "No baseline has a history of its means yet; the next bless starts one.");
         return;
     }
-    results_text_format(text,
-                        "Since their first bless, the means of %" PRIu32 " of %" PRIu32
-                        " scenarios have changed%s\n",
-                        s->n_moved, s->n_with_entries,
-                        s->n_moved == 0           ? "."
-                        : s->n_moved > s->n_shown ? ". The largest changes:"
-                                                  : ":");
+    document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST,
+                    "Since their first bless, the means of %" PRIu32 " of %" PRIu32
+                    " scenarios have changed%s",
+                    n_moved, n_with_entries,
+                    n_moved == 0              ? "."
+                    : n_moved > CHANGES_SHOWN ? ". The largest changes:"
+                                              : ":");
+    if (n_moved > 0) {
+        add_headings("", false, &table);
+    }
+    for (uint32_t i = 0; i < n_moved && i < CHANGES_SHOWN; i++) {
+        add_changes(sorted[i]->name, &sorted[i]->trend, &table);
+    }
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, "lrrrrrr", &table);
 }
 
-void campaign_trend_summary(const struct results_check_case *cases, uint32_t count,
-                            struct results_text *text)
+static void add_notes(struct campaign_check_report *const *shown, uint32_t n,
+                      struct document *document)
 {
-    const struct selection s = select_cases(cases, count);
-    const struct scenario_baseline_means *statistical = NULL;
-    bool is_marked = false;
+    enum { SAMPLE, SEEDS, OTHER_KIND, MARKED, MARKED_ENTRY, NOTES };
+    bool is_needed[NOTES] = {false};
+    struct results_text text = {0};
 
-    if (s.n > FEW_CASES) {
-        describe_moved(&s, text);
-        is_marked = s.n_shown > 0 && print_changes(cases, &s, text);
+    for (uint32_t i = 0; i < n; i++) {
+        is_needed[shown[i]->trend.now.is_of_seeds ? SEEDS : SAMPLE] = true;
+        is_needed[OTHER_KIND] |= shown[i]->trend.has_other_kind;
+        is_needed[MARKED] |= is_marked(&shown[i]->trend);
+        is_needed[MARKED_ENTRY] |= shown[i]->trend.has_marked_entry;
     }
-    for (uint32_t i = 0; i < s.n_shown; i++) {
-        const struct results_check_case *one = &cases[s.cases[i]];
-
-        is_marked |= s.n <= FEW_CASES && print_one(one, text);
-        statistical = one->trend->now.is_of_seeds ? statistical : &one->trend->now;
+    if (is_needed[SAMPLE]) {
+        results_text_add(&text, "Lost work and delay follow a JobManager crash, and TM loss is the "
+                                "work lost with a TaskManager. I/O is that without a failure. Bad "
+                                "runs are of all failure types.\n");
     }
-    if (statistical != NULL) {
-        describe_scope(statistical, text);
+    if (is_needed[OTHER_KIND]) {
+        results_text_add(&text,
+                         "Entries of the other kind of baseline, single-seed or statistical, "
+                         "are omitted.\n");
     }
-    results_text_add(text, is_marked ? MARK_NOTE : "");
-    free(s.cases);
+    document_add(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, NULL, &text);
+    if (is_needed[SEEDS]) {
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_VERBOSE,
+                        "A single-seed baseline has the means of its recorded seeds.");
+    }
+    if (is_needed[MARKED_ENTRY]) {
+        document_format(
+            document, DOCUMENT_TEXT, is_needed[MARKED] ? DOCUMENT_SHORTEST : DOCUMENT_VERBOSE,
+            MARK " Another model or number of runs, so the job need not be the cause of "
+                 "a change.");
+    }
 }
 
-void campaign_trend_markdown(const struct results_check_case *cases, uint32_t count,
-                             struct results_text *text)
+void campaign_trend_summary(struct campaign_check_report *const *cases, uint32_t count,
+                            struct document *document)
 {
-    const struct selection s = select_cases(cases, count);
+    const size_t size = sizeof(struct campaign_check_report *);
+    struct campaign_check_report **sorted = util_calloc((size_t)count + 1, size);
+    uint32_t n = 0;
+    uint32_t n_moved = 0;
 
-    if (s.n > FEW_CASES) {
-        results_text_char(text, '\n');
-        describe_moved(&s, text);
+    for (uint32_t i = 0; i < count; i++) {
+        if (cases[i]->trend.now.runs > 0) {
+            sorted[n++] = cases[i];
+            n_moved += largest_change(&cases[i]->trend) >= MOVED_SHARE;
+        }
     }
-    for (uint32_t i = 0; i < s.n_shown; i++) {
-        results_text_add(text, "\n#### History: ");
-        results_markup_markdown(text, cases[s.cases[i]].path);
-        results_text_format(text, "\n\n%s", cases[s.cases[i]].history);
+    util_sort(sorted, n, size, has_moved_more, NULL);
+    const uint32_t n_shown = n <= FEW_CASES ? n : n_moved < CHANGES_SHOWN ? n_moved : CHANGES_SHOWN;
+
+    if (n > FEW_CASES) {
+        add_largest(sorted, n, n_moved, document);
     }
-    free(s.cases);
+    for (uint32_t i = 0; i < n_shown; i++) {
+        if (n <= FEW_CASES) {
+            add_one(sorted[i], DOCUMENT_FULL, document);
+        }
+        add_one(sorted[i], DOCUMENT_VERBOSE, document);
+    }
+    add_notes(sorted, n_shown, document);
+    free(sorted);
 }

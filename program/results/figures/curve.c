@@ -132,7 +132,7 @@ void results_crash_curve_svg(const struct results_crash_curve *curve,
         .to_ns = (double)curve->faultless_ns,
         .has_one_seed = true,
         .plots = {{RESULTS_QUANTITY_DURATION, "effective delay", .dots = dots},
-                  {RESULTS_QUANTITY_DURATION, "lost work (slot time), with its main cause",
+                  {RESULTS_QUANTITY_SLOT_TIME, "lost work (slot time), with its main cause",
                    .dots = dots + curve->n}},
         .n_plots = 2};
     const double widths[] = {DRAWING_WIDE, DRAWING_NARROW};

@@ -116,7 +116,7 @@ static void about(struct html *page)
     }
     fact(page, "Sweep key", survey->key);
     add(page, "</dl>\n");
-    overview_reproduce(page->overview, OVERVIEW_HTML, page->text);
+    overview_reproduce(page->overview, DOCUMENT_HTML, page->text);
     add(page, "</details>\n");
 }
 
@@ -213,16 +213,16 @@ static void screen(struct html *page)
     const struct overview *overview = page->overview;
 
     add(page, "<section id=\"answer\" aria-label=\"Answer\">\n");
-    overview_blocks(overview, 0, overview->n_leading, false, OVERVIEW_HTML, page->text);
+    overview_blocks(overview, 0, overview->n_leading, false, DOCUMENT_HTML, page->text);
     if (!figure(page, &(struct request){.figure = OVERVIEW_SETTINGS}, "") &&
         page->survey->n_points > 1 && overview->focus.has_alternatives) {
         tradeoff_chart(page);
     }
-    overview_blocks(overview, overview->n_leading, overview->screen.n_blocks, false, OVERVIEW_HTML,
+    overview_blocks(overview, overview->n_leading, overview->screen.n_blocks, false, DOCUMENT_HTML,
                     page->text);
     add(page, "</section>\n");
     fold(page, "details", "All rows and reasons", false);
-    overview_blocks(overview, 0, overview->screen.n_blocks, true, OVERVIEW_HTML, page->text);
+    overview_blocks(overview, 0, overview->screen.n_blocks, true, DOCUMENT_HTML, page->text);
     add(page, "</details>\n");
 }
 

@@ -18,14 +18,14 @@ void overview_markdown(const struct overview *overview, struct results_text *tex
     results_text_add(text, "### ");
     results_markup_markdown(text, survey->name);
     results_text_add(text, "\n\n");
-    overview_blocks(overview, 0, end, false, OVERVIEW_MARKDOWN, text);
+    overview_blocks(overview, 0, end, false, DOCUMENT_MARKDOWN, text);
     results_text_format(text, "%" PRIu64 " runs, simulated with Recoup ",
                         survey_count_runs(survey).runs);
     results_markup_markdown(text, survey->versions);
     results_text_add(text, ".\n\n");
     results_text_add(text, "<details><summary>All rows and reasons</summary>\n\n");
-    overview_blocks(overview, 0, end, true, OVERVIEW_MARKDOWN, text);
-    overview_reproduce(overview, OVERVIEW_MARKDOWN, text);
+    overview_blocks(overview, 0, end, true, DOCUMENT_MARKDOWN, text);
+    overview_reproduce(overview, DOCUMENT_MARKDOWN, text);
     results_text_add(text, "</details>\n");
 }
 

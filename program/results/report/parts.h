@@ -6,16 +6,14 @@
 
 #include "results/report/overview.h"
 
-enum overview_markup { OVERVIEW_HTML, OVERVIEW_MARKDOWN };
-
 // The note that names the condition of a figure which shows only one; or NULL.
 const char *overview_figure_note(const struct overview *overview, enum overview_figure figure);
 // Appends the blocks of the sweep's screen from the index `first` up to `end`: those that the full
 // screen has, or with `are_details` those that only --verbose adds.
 void overview_blocks(const struct overview *overview, uint32_t first, uint32_t end,
-                     bool are_details, enum overview_markup markup, struct results_text *text);
+                     bool are_details, enum document_markup markup, struct results_text *text);
 // Appends the command that repeats the first run of the shown point, if that is known.
-void overview_reproduce(const struct overview *overview, enum overview_markup markup,
+void overview_reproduce(const struct overview *overview, enum document_markup markup,
                         struct results_text *text);
 
 #endif
