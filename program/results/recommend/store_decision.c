@@ -39,26 +39,22 @@ static void store_row(struct results_statement *s, const struct survey *survey, 
     struct results_text reason = {0};
     struct survey_setup setup;
 
-    s->code = survey_read_setup(survey, point, &setup);
+    survey_read_setup(survey, point, &setup);
     tradeoff_describe_reason(point, role.row, &reason);
-    results_statement_i64(s, point->id);
-    results_statement_text(s, setup.failure != SCENARIO_FAILURE_COUNT
-                                  ? scenario_failure_info(setup.failure)->word
-                                  : "other");
-    results_statement_i64(s, survey->is_sensitivity
-                                 ? has_value(survey, index, survey->current_value)
-                                 : index == survey->current);
-    results_statement_i64(s, role.is_recommended);
-    results_statement_real(s, lost.change.value);
-    results_statement_real(s, interval->low);
-    results_statement_real(s, isfinite(interval->high) ? interval->high : RESULTS_UNKNOWN);
-    results_statement_text(s, claim_state_name(lost.state));
-    results_statement_text(s, tradeoff_verdict_name(role.row, role.is_recommended));
-    results_statement_text(s, role.row.rule != NULL ? role.row.rule->name : "");
-    results_statement_text(s, results_text_string(&reason));
-    results_statement_i64(s, point->n_runs);
-    results_statement_i64(s, point->front[SURVEY_BYTES] && !survey->is_sensitivity);
-    RESULTS_EXECUTE(s, tradeoff_status_name(role.status));
+    RESULTS_BIND(s, point->id,
+                 setup.failure != SCENARIO_FAILURE_COUNT
+                     ? scenario_failure_info(setup.failure)->word
+                     : "other",
+                 survey->is_sensitivity ? has_value(survey, index, survey->current_value)
+                                        : index == survey->current,
+                 role.is_recommended);
+    RESULTS_BIND(s, lost.change.value, interval->low,
+                 isfinite(interval->high) ? interval->high : RESULTS_UNKNOWN,
+                 claim_state_name(lost.state));
+    RESULTS_EXECUTE(s, tradeoff_verdict_name(role.row, role.is_recommended),
+                    role.row.rule != NULL ? role.row.rule->name : "", results_text_string(&reason),
+                    point->n_runs, point->front[SURVEY_BYTES] && !survey->is_sensitivity,
+                    tradeoff_status_name(role.status));
     results_text_release(&reason);
 }
 
@@ -80,7 +76,6 @@ static struct role dependent_role(const struct study *study, const struct survey
 // What an earlier rule has stored is data, and stays as it is.
 static int store_rows(const struct survey *survey, const struct study *study)
 {
-    struct results_statement s;
     struct results_text sql = {0};
 
     results_text_format(
@@ -90,9 +85,9 @@ static int store_rows(const struct survey *survey, const struct study *study)
         " lost_change_state, verdict, rule, reason, judged_runs, is_on_front, status, is_common,"
         " is_stopped) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, ''), ?, ?, ?, ?, 0, 0)",
         survey->has_earlier_rule ? "IGNORE" : "REPLACE");
-    results_statement_init(&s, survey->database.connection, results_text_string(&sql));
+    struct results_statement s = RESULTS_PREPARE(survey->queries, results_text_string(&sql));
     results_text_release(&sql);
-    for (uint32_t i = 0; s.code == SQLITE_OK && i < survey->n_points; i++) {
+    for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
 
         if (study != NULL && survey == study->survey) {
@@ -108,61 +103,44 @@ static int store_rows(const struct survey *survey, const struct study *study)
     return results_statement_release(&s);
 }
 
-static int store_steps(const struct tradeoff *t)
+static void store_tradeoff(const struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
-    struct results_statement s;
+    const struct survey_point *points = survey->points;
+    const bool has_point = t->recommended != SURVEY_NONE;
 
-    results_statement_init(&s, survey->database.connection, "INSERT INTO step VALUES(?, ?, ?, ?)");
+    RESULTS_QUERY(survey->queries,
+                  "INSERT INTO decision(point_id, least_point_id, verdict, new_seeds,"
+                  " status, recommended_point_id) VALUES(?, ?, ?, 0, ?, ?)",
+                  points[t->center].id, points[survey->least_lost_work].id,
+                  t->gap != TRADEOFF_NO_GAP ? tradeoff_gap_name(t->gap) : "chosen",
+                  tradeoff_status_name(t->status),
+                  results_optional(has_point, has_point ? points[t->recommended].id : 0));
     for (uint32_t a = 0; survey->is_stepwise && a < survey->n_axes; a++) {
         for (uint32_t i = 0; i < survey->n_points; i++) {
             if (tradeoff_is_in_table(t, a, i)) {
-                RESULTS_EXECUTE(&s, survey->points[i].id, a, survey->points[t->centers[a]].id,
-                                survey->points[i].n_runs);
+                RESULTS_QUERY(survey->queries, "INSERT INTO step VALUES(?, ?, ?, ?)", points[i].id,
+                              a, points[t->centers[a]].id, points[i].n_runs);
             }
         }
     }
-    return results_statement_release(&s);
 }
 
-static int store_tradeoff(const struct tradeoff *t)
+static void store_decisions(const struct study *study)
 {
-    const struct survey_point *points = t->survey->points;
-    const bool has_point = t->recommended != SURVEY_NONE;
-    struct results_statement s;
+    const struct survey *survey = study->survey;
+    const struct survey_point *common =
+        study->common != SURVEY_NONE ? &study->pooled->points[study->common] : NULL;
 
-    results_statement_init(&s, t->survey->database.connection,
-                           "INSERT INTO decision(point_id, least_point_id, verdict, new_seeds,"
-                           " status, recommended_point_id) VALUES(?, ?, ?, 0, ?, ?)");
-    RESULTS_EXECUTE(&s, points[t->center].id, points[t->survey->least_lost_work].id,
-                    t->gap != TRADEOFF_NO_GAP ? tradeoff_gap_name(t->gap) : "chosen",
-                    tradeoff_status_name(t->status),
-                    results_optional(has_point, has_point ? points[t->recommended].id : 0));
-    int code = results_statement_release(&s);
-
-    return code == SQLITE_OK ? store_steps(t) : code;
-}
-
-static int store_common(const struct study *study)
-{
-    const struct survey_point *common = &study->pooled->points[study->common];
-    struct results_statement s;
-
-    results_statement_init(&s, study->survey->database.connection,
-                           "UPDATE point_role SET is_common = 1 WHERE point_id = ?");
-    for (uint32_t m = 0; m < common->n_members; m++) {
-        RESULTS_EXECUTE(&s, common->members[m]->id);
+    for (uint32_t c = 0; study->has_choice && c < survey->n_conditions; c++) {
+        if (study_has_runs(study, c)) {
+            store_tradeoff(&study->tradeoffs[c]);
+        }
     }
-    return results_statement_release(&s);
-}
-
-static int delete_rows(const struct survey *survey, const char *sql)
-{
-    struct results_statement s;
-
-    results_statement_init(&s, survey->database.connection, sql);
-    RESULTS_EXECUTE(&s, survey->key);
-    return results_statement_release(&s);
+    for (uint32_t m = 0; common != NULL && m < common->n_members; m++) {
+        RESULTS_QUERY(survey->queries, "UPDATE point_role SET is_common = 1 WHERE point_id = ?",
+                      common->members[m]->id);
+    }
 }
 
 int study_store(const struct survey *survey, const struct study *study)
@@ -175,14 +153,12 @@ int study_store(const struct survey *survey, const struct study *study)
     if (code != SQLITE_OK || survey->has_earlier_rule) {
         return code;
     }
-    code = delete_rows(survey, "DELETE FROM decision WHERE" OF_SWEEP_SQL);
-    code = code == SQLITE_OK ? delete_rows(survey, "DELETE FROM step WHERE" OF_SWEEP_SQL) : code;
-    for (uint32_t c = 0; code == SQLITE_OK && study != NULL && c < survey->n_conditions; c++) {
-        code = study->has_choice && study_has_runs(study, c) ? store_tradeoff(&study->tradeoffs[c])
-                                                             : code;
+    RESULTS_QUERY(survey->queries, "DELETE FROM decision WHERE" OF_SWEEP_SQL, survey->key);
+    RESULTS_QUERY(survey->queries, "DELETE FROM step WHERE" OF_SWEEP_SQL, survey->key);
+    if (study != NULL) {
+        store_decisions(study);
     }
-    return code == SQLITE_OK && study != NULL && study->common != SURVEY_NONE ? store_common(study)
-                                                                              : code;
+    return survey->queries->code;
 }
 
 int study_store_all(struct results_database *database, bool is_missing_only)

@@ -43,7 +43,7 @@ static void prepare(struct survey *survey, struct results_statement *s)
 
     results_text_init(&sql);
     export_query(&sql);
-    survey_statement(survey, s, results_text_string(&sql));
+    *s = survey_statement(survey, results_text_string(&sql));
     results_text_release(&sql);
 }
 

@@ -24,34 +24,6 @@ void results_bound_set_unmeasured(struct results_bound *bound)
     (void)snprintf(bound->detail, sizeof(bound->detail), SCENARIO_UNMEASURED_REASON);
 }
 
-void results_bound_set_cut_off(struct results_bound *bound,
-                               const struct scenario_expectation *expectation)
-{
-    // The duration of a job that did not end already counts as longer than every limit.
-    if (bound->state == RESULTS_BOUND_MET && expectation->bound != SCENARIO_AT_LEAST &&
-        bound->metric != scenario_metric_find("makespan")) {
-        *bound = results_bound_untested(expectation, "some runs were cut off");
-    }
-}
-
-void results_bound_set_faults(struct results_bound *bound,
-                              const struct results_fault_counts *faults)
-{
-    struct results_text reason = {0};
-
-    if (results_hits_are_few(faults->hits)) {
-        results_hits_describe_lack(faults->hits, &reason);
-    } else if (results_fault_counts_are_zero(faults)) {
-        results_text_add(&reason, RESULTS_BOUND_NO_FAULT);
-    }
-    if (bound->state == RESULTS_BOUND_MET && reason.size > 0) {
-        (void)snprintf(bound->detail, sizeof(bound->detail), "%s", results_text_string(&reason));
-        bound->state = RESULTS_BOUND_UNTESTED;
-        bound->has_value = false;
-    }
-    results_text_release(&reason);
-}
-
 void results_bound_describe(const struct results_bound *bound, struct results_text *text)
 {
     results_shown(text, bound->name);

@@ -36,14 +36,6 @@ struct results_bound results_bound_untested(const struct scenario_expectation *e
                                             const char *reason);
 // Corrects the result of a bound whose metric the runs do not measure: it is untested.
 void results_bound_set_unmeasured(struct results_bound *bound);
-// Corrects the result of a bound if some runs were cut off: an upper limit that their incomplete
-// values meet is untested.
-void results_bound_set_cut_off(struct results_bound *bound,
-                               const struct scenario_expectation *expectation);
-// Corrects the result of a bound if no fault was injected, or if too few runs met a failure of a
-// history: it is then not met, but untested.
-void results_bound_set_faults(struct results_bound *bound,
-                              const struct results_fault_counts *faults);
 // Appends "lost-work p95 at most 2 slot-h: missed, with 2.4 slot-h in 200 runs".
 void results_bound_describe(const struct results_bound *bound, struct results_text *text);
 // Writes one object.

@@ -16,16 +16,14 @@
 // --- the value of a run --------------------------------------------------------------------------
 
 // A statistic takes the values of results_metric_sql, so that it equals that of a database.
-static struct results_value read_metric(const struct results_record *record, const char *name,
-                                        bool is_statistic)
+static struct results_value read_metric(const struct results_record *record,
+                                        const struct model_metric *metric)
 {
-    const struct model_metric *metric = scenario_metric_find(name);
-    bool has_failed = results_record_outcome(record) == MODEL_OUTCOME_FAILED;
+    const bool is_delay_of_failed = metric->id == MODEL_METRIC_job_delay_ns &&
+                                    results_record_outcome(record) == MODEL_OUTCOME_FAILED;
 
-    if (is_statistic && has_failed && metric->id == MODEL_METRIC_job_delay_ns) {
-        return results_record_metric(record, MODEL_METRIC_effective_delay_ns);
-    }
-    return results_record_metric(record, metric->id);
+    return results_record_metric(record,
+                                 is_delay_of_failed ? MODEL_METRIC_effective_delay_ns : metric->id);
 }
 
 struct results_value results_bound_value(const struct model_metric *metric,
@@ -36,15 +34,6 @@ struct results_value results_bound_value(const struct model_metric *metric,
     return has_ended || metric->id != MODEL_METRIC_job_makespan_ns
                ? stored
                : (struct results_value){.value = RESULTS_BOUND_ENDLESS};
-}
-
-static struct results_value read_whole(const struct results_record *record,
-                                       const struct scenario_expectation *expectation)
-{
-    const struct model_metric *metric = scenario_metric_find(expectation->metric);
-
-    return expectation->is_share ? read_metric(record, scenario_metric_whole(metric), false)
-                                 : (struct results_value){0};
 }
 
 // Gives a value the unit of the bound's limits. Returns false if it is unknown.
@@ -123,26 +112,53 @@ static void judge(const struct scenario_expectation *expectation, const int64_t 
     }
 }
 
+// A bound that the runs meet is untested if they say too little.
+static void doubt(const struct scenario_expectation *expectation,
+                  const struct results_bound_runs *runs, struct results_bound *bound)
+{
+    struct results_text reason = {0};
+
+    // The duration of a job that did not end already counts as longer than every limit.
+    if (runs->has_cut_off && expectation->bound != SCENARIO_AT_LEAST &&
+        bound->metric->id != MODEL_METRIC_job_makespan_ns) {
+        results_text_add(&reason, "some runs were cut off");
+    } else if (results_hits_are_few(runs->faults.hits)) {
+        results_hits_describe_lack(runs->faults.hits, &reason);
+    } else if (results_fault_counts_are_zero(&runs->faults)) {
+        results_text_add(&reason, RESULTS_BOUND_NO_FAULT);
+    }
+    if (bound->state == RESULTS_BOUND_MET && reason.size > 0) {
+        *bound = results_bound_untested(expectation, results_text_string(&reason));
+    }
+    results_text_release(&reason);
+}
+
 struct results_bound results_bound_test(const struct scenario_expectation *expectation,
                                         const struct results_value *values,
-                                        const struct results_value *wholes, uint32_t n)
+                                        const struct results_value *wholes,
+                                        const struct results_bound_runs *runs)
 {
     struct results_bound bound = results_bound_untested(expectation, "");
     uint32_t needed = count_runs_needed(&expectation->statistic);
-    int64_t *scaled = util_calloc((size_t)n + 1, sizeof(*scaled));
+    int64_t *scaled = util_calloc((size_t)runs->n + 1, sizeof(*scaled));
     uint32_t n_unknown = 0;
 
-    for (uint32_t i = 0; i < n; i++) {
+    for (uint32_t i = 0; i < runs->n; i++) {
         n_unknown += !scale(expectation, values[i], &wholes[i], &scaled[i]);
     }
-    if (n < needed) {
+    if (runs->lacks_heap_model && bound.metric->known == MODEL_KNOWN_HEAP_MODEL) {
+        results_bound_set_unmeasured(&bound);
+    } else if (runs->obstacle != NULL) {
+        bound = results_bound_untested(expectation, runs->obstacle);
+    } else if (runs->n < needed) {
         (void)snprintf(bound.detail, sizeof(bound.detail), "it needs at least %" PRIu32 " runs",
                        needed);
     } else if (n_unknown > 0) {
         (void)snprintf(bound.detail, sizeof(bound.detail),
-                       "%" PRIu32 " of %" PRIu32 " runs have no value for it", n_unknown, n);
+                       "%" PRIu32 " of %" PRIu32 " runs have no value for it", n_unknown, runs->n);
     } else {
-        judge(expectation, scaled, n, &bound);
+        judge(expectation, scaled, runs->n, &bound);
+        doubt(expectation, runs, &bound);
     }
     free(scaled);
     return bound;
@@ -155,40 +171,37 @@ struct results_bound *results_bounds_test(const struct scenario *scenario,
         util_calloc((size_t)scenario->n_statistical_bounds + 1, sizeof(*bounds));
     struct results_value *values = util_calloc(2 * (size_t)n + 1, sizeof(*values));
     struct results_value *wholes = values + n;
-    struct results_fault_counts faults = {.hits.needed = results_history_runs(scenario)};
+    struct results_bound_runs runs = {
+        .n = n,
+        .obstacle = scenario->failure != NULL ? RESULTS_BOUND_OTHER_FAULTS : NULL,
+        .lacks_heap_model =
+            n > 0 && records[0] != NULL && !results_record_has_heap_model(records[0]),
+        .faults.hits.needed = results_history_runs(scenario)};
 
     for (uint32_t i = 0; i < n; i++) {
+        values[i].null = true;
         if (records[i] != NULL) {
-            results_fault_counts_add(&faults, records[i]);
+            results_fault_counts_add(&runs.faults, records[i]);
+            runs.has_cut_off |= model_is_cut_off(records[i]->facts.diagnosis.root);
         }
     }
     for (uint32_t b = 0; b < scenario->n_statistical_bounds; b++) {
         const struct scenario_expectation *expectation = &scenario->statistical_bounds[b];
+        const struct model_metric *metric = scenario_metric_find(expectation->metric);
 
         for (uint32_t i = 0; i < n; i++) {
-            values[i].null = true;
             if (records[i] != NULL) {
-                values[i] = results_bound_value(scenario_metric_find(expectation->metric),
-                                                results_record_outcome(records[i]),
-                                                read_metric(records[i], expectation->metric, true));
-                wholes[i] = read_whole(records[i], expectation);
+                values[i] = results_bound_value(metric, results_record_outcome(records[i]),
+                                                read_metric(records[i], metric));
+            }
+            if (records[i] != NULL && expectation->is_share) {
+                wholes[i] =
+                    read_metric(records[i], scenario_metric_find(scenario_metric_whole(metric)));
             }
         }
-        bounds[b] = scenario->failure != NULL
-                        ? results_bound_untested(expectation, RESULTS_BOUND_OTHER_FAULTS)
-                        : results_bound_test(expectation, values, wholes, n);
-        if (bounds[b].metric->known == MODEL_KNOWN_HEAP_MODEL && n > 0 && records[0] != NULL &&
-            !results_record_has_heap_model(records[0])) {
-            results_bound_set_unmeasured(&bounds[b]);
-        }
-        for (uint32_t i = 0; i < n; i++) {
-            if (records[i] != NULL && model_is_cut_off(records[i]->facts.diagnosis.root)) {
-                results_bound_set_cut_off(&bounds[b], expectation);
-            }
-        }
-        results_bound_set_faults(&bounds[b], &faults);
+        bounds[b] = results_bound_test(expectation, values, wholes, &runs);
     }
-    results_fault_counts_release(&faults);
+    results_fault_counts_release(&runs.faults);
     free(values);
     return bounds;
 }

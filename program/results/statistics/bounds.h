@@ -13,11 +13,21 @@
 // Returns the value that a statistic takes for a run with this outcome and this stored value.
 struct results_value results_bound_value(const struct model_metric *metric,
                                          enum model_outcome outcome, struct results_value stored);
-// Tests a statistical bound on the values of n runs. `wholes` are those of scenario_metric_whole,
+
+struct results_bound_runs { // what a bound must know of its runs besides their values
+    uint32_t n;
+    const char *obstacle; // a clause on why they cannot test any bound; or NULL
+    bool lacks_heap_model;
+    bool has_cut_off;
+    struct results_fault_counts faults;
+};
+
+// Tests a statistical bound on the values of the runs. `wholes` are those of scenario_metric_whole,
 // and are read only if the bound is a percentage.
 struct results_bound results_bound_test(const struct scenario_expectation *expectation,
                                         const struct results_value *values,
-                                        const struct results_value *wholes, uint32_t n);
+                                        const struct results_value *wholes,
+                                        const struct results_bound_runs *runs);
 // Tests each statistical bound of a scenario on its runs. A record that is NULL leaves them
 // untested. The caller frees the result.
 struct results_bound *results_bounds_test(const struct scenario *scenario,

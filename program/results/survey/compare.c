@@ -61,7 +61,8 @@ bool survey_clearly_less(const struct survey *survey, uint32_t a, uint32_t b,
            results_is_clear(d.mean, (struct results_interval){d.low_95, d.high_95}, other->mean);
 }
 
-uint32_t survey_count_ended(const struct survey_point *point)
+// The number of replications that a point has ended, with or without a result.
+static uint32_t count_ended(const struct survey_point *point)
 {
     return point->n_runs + point->n_broken[SURVEY_CRASHED] + point->n_broken[SURVEY_CUT];
 }
@@ -71,7 +72,7 @@ bool survey_has_gaps(const struct survey *survey)
     for (uint32_t i = 0; survey->lacks_runs && i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
         for (uint32_t k = 0; k < point->n_runs; k++) {
-            if (point->runs[k].replication >= survey_count_ended(point)) {
+            if (point->runs[k].replication >= count_ended(point)) {
                 return true;
             }
         }

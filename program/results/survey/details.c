@@ -6,8 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <gsl/gsl_sort.h>
-
 #include "flink/hazards/timeouts.h"
 #include "results/database/definition.h"
 #include "results/survey/parts.h"
@@ -17,11 +15,12 @@
 #include "util/allocate.h"
 #include "util/hash_table.h"
 #include "util/label.h"
+#include "util/sort.h"
 
 // --- axes ----------------------------------------------------------------------------------------
 
 struct axis_value {
-    uint32_t point;
+    uint32_t *index; // of the point, into the values of the axis
     double number;
     const char *text;
 };
@@ -41,20 +40,18 @@ static void read_kind(const char *name, struct survey_axis *axis)
     axis->quantity = quantities[axis->kind];
 }
 
-static int load_axis_names(struct survey *survey)
+static void load_axis_names(struct survey *survey)
 {
-    struct results_statement s;
+    struct results_statement s = survey_statement(
+        survey, "SELECT id, name, path, kind, unit, role = 'condition' FROM axis"
+                " WHERE sweep_id IN (SELECT point.sweep_id FROM point WHERE %s) ORDER BY n, id");
 
     survey->axes = SURVEY_NEW(survey, struct survey_axis, SURVEY_AXES_MAX);
-    survey_statement(survey, &s,
-                     "SELECT id, name, path, kind, unit, role = 'condition' FROM axis"
-                     " WHERE sweep_id IN (SELECT point.sweep_id FROM point WHERE %s)"
-                     " ORDER BY n, id");
     while (results_statement_row(&s)) {
         struct survey_axis *axis = &survey->axes[survey->n_axes];
 
         if (survey->n_axes == SURVEY_AXES_MAX) {
-            s.code = SQLITE_TOOBIG;
+            results_database_check(survey->queries, SQLITE_TOOBIG);
             break;
         }
         axis->id = sqlite3_column_int64(s.statement, 0);
@@ -68,51 +65,7 @@ static int load_axis_names(struct survey *survey)
         axis->unit = survey_column(survey, &s, 4);
         survey->n_axes++;
     }
-    return results_statement_release(&s);
-}
-
-struct axis_entry { // its key is the text of a value
-    uint32_t index; // in the axis' list
-    UT_hash_handle hh;
-};
-
-// The index of the text in the axis' list. A new text is added, and takes the next of `entries`.
-static uint32_t axis_add(struct survey_axis *axis, double *numbers, struct axis_entry **table,
-                         struct axis_entry *entries, const struct axis_value *value)
-{
-    const unsigned size = (unsigned)strlen(value->text);
-    struct axis_entry *entry;
-
-    HASH_FIND(hh, *table, value->text, size, entry);
-    if (entry == NULL) {
-        entry = &entries[axis->n_values];
-        entry->index = axis->n_values++;
-        axis->texts[entry->index] = value->text;
-        numbers[entry->index] = value->number;
-        HASH_ADD_KEYPTR(hh, *table, value->text, size, entry);
-    }
-    return entry->index;
-}
-
-// Puts the values of an axis of numbers in order. rank[i] is where the i-th value stands then.
-static void axis_sort(struct survey_axis *axis, double *numbers, uint32_t *rank)
-{
-    uint32_t n = axis->n_values;
-    size_t *order = util_malloc(((size_t)n + 1) * sizeof(*order));
-    const char **texts = util_malloc(((size_t)n + 1) * sizeof(*texts));
-    double *sorted = util_malloc(((size_t)n + 1) * sizeof(*sorted));
-
-    gsl_sort_index(order, numbers, 1, n);
-    for (uint32_t i = 0; i < n; i++) {
-        rank[order[i]] = i;
-        texts[i] = axis->texts[order[i]];
-        sorted[i] = numbers[order[i]];
-    }
-    memcpy(axis->texts, texts, n * sizeof(*texts));
-    memcpy(numbers, sorted, n * sizeof(*sorted));
-    free(order);
-    free(texts);
-    free(sorted);
+    results_statement_release(&s);
 }
 
 // Whether `label` is `text` without blanks, as a value is called when nobody gave it a label.
@@ -139,8 +92,6 @@ static const char *value_label(struct survey *survey, const struct survey_axis *
     char exact[SCENARIO_UNITS_TEXT] = "";
     size_t size;
     const char *found = results_label_value(point_label, axis->name, &size);
-    struct results_text label;
-    const char *copy;
 
     if (found == NULL || is_plain_label(found, size, value->text)) {
         return value->text;
@@ -151,64 +102,70 @@ static const char *value_label(struct survey *survey, const struct survey_axis *
     if (is_plain_label(found, size, exact)) {
         return survey_copy(survey, exact);
     }
-    results_text_init(&label);
-    results_text_bytes(&label, found, size);
-    copy = survey_copy(survey, results_text_string(&label));
-    results_text_release(&label);
-    return copy;
+    return memcpy(SURVEY_NEW(survey, char, size + 1), found, size);
 }
 
-static int read_axis_values(struct survey *survey, const struct survey_axis *axis,
-                            struct axis_value *values, uint32_t *n)
+// Returns the number of values. `indices` has a row for each point, with a column for each axis.
+static uint32_t read_axis_values(struct survey *survey, uint32_t a, uint32_t *indices,
+                                 struct axis_value *values)
 {
-    struct results_statement s;
+    const struct survey_axis *axis = &survey->axes[a];
+    struct results_statement s = survey_statement(
+        survey, "SELECT point_id, text, value FROM axis_value JOIN point ON point.id = point_id"
+                " WHERE %s AND axis_id = ? ORDER BY " SURVEY_POINT_ORDER);
+    struct survey_point *point;
+    uint32_t n = 0;
 
-    survey_statement(survey, &s,
-                     "SELECT point_id, text, value FROM axis_value JOIN point ON"
-                     " point.id = point_id WHERE %s AND axis_id = ?"
-                     " ORDER BY " SURVEY_POINT_ORDER);
-    results_statement_i64(&s, axis->id);
-    while (*n < survey->n_points && results_statement_row(&s)) {
-        struct axis_value *value = &values[*n];
+    RESULTS_BIND(&s, axis->id);
+    while (n < survey->n_points && (point = survey_next_point(survey, &s)) != NULL) {
+        struct axis_value *value = &values[n++];
         bool null = sqlite3_column_type(s.statement, 2) == SQLITE_NULL;
 
-        value->point = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
+        value->index = &indices[(size_t)(point - survey->points) * survey->n_axes + a];
         value->text = survey_column(survey, &s, 1);
         value->number = null ? (double)NAN : sqlite3_column_double(s.statement, 2);
         // Decimal numbers are stored in 1e-9; other quantities know their unit.
         value->number /= axis->quantity == RESULTS_QUANTITY_PLAIN ? 1e9 : 1;
-        if (value->point != SURVEY_NONE) {
-            survey->points[value->point].settings[axis - survey->axes] = (struct survey_setting){
-                .text = value->text, .number = sqlite3_column_int64(s.statement, 2)};
-            value->text = value_label(survey, axis, survey->points[value->point].label, value);
-            *n += 1;
-        }
+        point->settings[a] = (struct survey_setting){
+            .text = value->text, .number = sqlite3_column_int64(s.statement, 2)};
+        value->text = value_label(survey, axis, point->label, value);
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
+    return n;
 }
 
-// Fills the list of the axis' values, and for each point the index of its own.
+static bool is_smaller(const void *a, const void *b, const void *context)
+{
+    (void)context;
+    return ((const struct axis_value *)a)->number < ((const struct axis_value *)b)->number;
+}
+
+struct axis_entry { // its key is the text of a value
+    UT_hash_handle hh;
+};
+
+// Lists the distinct texts of the values in their order, and gives each point the index of its own.
 static void index_values(struct survey_axis *axis, double *numbers, const struct axis_value *values,
-                         uint32_t n, uint32_t index, uint32_t *const *point_values)
+                         uint32_t n)
 {
     struct axis_entry *table = NULL;
     struct axis_entry *entries = util_calloc((size_t)n + 1, sizeof(*entries));
-    uint32_t *rank = util_malloc(((size_t)n + 1) * sizeof(*rank));
 
-    for (uint32_t i = 0; i < n; i++) {
-        point_values[values[i].point][index] = axis_add(axis, numbers, &table, entries, &values[i]);
-    }
-    if (axis->numeric) {
-        axis_sort(axis, numbers, rank);
-        for (uint32_t i = 0; i < n; i++) {
-            uint32_t *value = &point_values[values[i].point][index];
+    for (const struct axis_value *value = values; value < values + n; value++) {
+        const unsigned size = (unsigned)strlen(value->text);
+        struct axis_entry *entry;
 
-            *value = rank[*value];
+        HASH_FIND(hh, table, value->text, size, entry);
+        if (entry == NULL) {
+            axis->texts[axis->n_values] = value->text;
+            numbers[axis->n_values] = value->number;
+            entry = &entries[axis->n_values++];
+            HASH_ADD_KEYPTR(hh, table, value->text, size, entry);
         }
+        *value->index = (uint32_t)(entry - entries);
     }
     HASH_CLEAR(hh, table);
     free(entries);
-    free(rank);
 }
 
 const char *survey_value(const struct survey_axis *axis, uint32_t value,
@@ -261,26 +218,25 @@ void survey_group_values(struct survey *survey, struct survey_axis *axis)
     }
 }
 
-static int load_axis(struct survey *survey, uint32_t index, uint32_t *const *point_values)
+static void load_axis(struct survey *survey, uint32_t a, uint32_t *indices)
 {
-    struct survey_axis *axis = &survey->axes[index];
+    struct survey_axis *axis = &survey->axes[a];
     struct axis_value *values = util_malloc(((size_t)survey->n_points + 1) * sizeof(*values));
     double *numbers = SURVEY_NEW(survey, double, (uint64_t)survey->n_points + 1);
-    uint32_t n = 0;
+    const uint32_t n = read_axis_values(survey, a, indices, values);
 
     axis->texts = SURVEY_NEW(survey, const char *, (uint64_t)survey->n_points + 1);
     axis->numbers = numbers;
     axis->numeric = true;
-    int code = read_axis_values(survey, axis, values, &n);
-    for (uint32_t i = 0; code == SQLITE_OK && i < n; i++) {
+    for (uint32_t i = 0; i < n; i++) {
         axis->numeric = axis->numeric && isfinite(values[i].number);
     }
-    if (code == SQLITE_OK) {
-        index_values(axis, numbers, values, n, index, point_values);
-        survey_group_values(survey, axis);
+    if (axis->numeric) {
+        util_sort(values, n, sizeof(*values), is_smaller, NULL);
     }
+    index_values(axis, numbers, values, n);
+    survey_group_values(survey, axis);
     free(values);
-    return code;
 }
 
 void survey_label_point(struct survey *survey, struct survey_point *point)
@@ -305,265 +261,180 @@ void survey_label_point(struct survey *survey, struct survey_point *point)
     results_text_release(&label);
 }
 
-int survey_load_axes(struct survey *survey)
+void survey_load_axes(struct survey *survey)
 {
-    uint32_t **values;
-    int code;
+    load_axis_names(survey);
+    const uint64_t n_indices = (uint64_t)survey->n_points * survey->n_axes;
+    uint32_t *indices = SURVEY_NEW(survey, uint32_t, n_indices + 1);
 
-    code = load_axis_names(survey);
-    values = SURVEY_NEW(survey, uint32_t *, (uint64_t)survey->n_points + 1);
-    if (code != SQLITE_OK) {
-        return code;
+    for (uint64_t i = 0; i < n_indices; i++) {
+        indices[i] = SURVEY_NONE;
     }
     for (uint32_t i = 0; i < survey->n_points; i++) {
-        values[i] = SURVEY_NEW(survey, uint32_t, (uint64_t)survey->n_axes + 1);
+        survey->points[i].values = &indices[(size_t)i * survey->n_axes];
         survey->points[i].settings =
             SURVEY_NEW(survey, struct survey_setting, (uint64_t)survey->n_axes + 1);
-        for (uint32_t a = 0; a < survey->n_axes; a++) {
-            values[i][a] = SURVEY_NONE;
-        }
-        survey->points[i].values = values[i];
     }
-    for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
-        code = load_axis(survey, a, values);
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        load_axis(survey, a, indices);
     }
-    for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
+    for (uint32_t i = 0; i < survey->n_points; i++) {
         survey_label_point(survey, &survey->points[i]);
     }
-    return code;
 }
 
 // --- causes, phases, crashes, findings -----------------------------------------------------------
 
-static int load_causes(struct survey *survey)
+static void load_causes(struct survey *survey)
 {
-    struct results_statement s;
+    struct results_statement s = survey_statement(
+        survey, "SELECT run.point_id, cause, total(ns) FROM lost_work" SURVEY_OF_RUNS_SQL
+                " GROUP BY run.point_id, cause");
 
-    survey_statement(survey, &s,
-                     "SELECT run.point_id, cause, total(ns) FROM lost_work"
-                     " JOIN run ON run.id = run_id JOIN point ON"
-                     " point.id = run.point_id WHERE %s"
-                     " GROUP BY run.point_id, cause");
-    while (results_statement_row(&s)) {
-        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
-        const char *cause = results_column_text(s.statement, 1);
-
-        for (uint32_t c = 0; index != SURVEY_NONE && c < MODEL_CAUSE_COUNT; c++) {
-            if (strcmp(cause, model_cause_name((enum model_cause)c)) == 0) {
-                struct survey_point *point = &survey->points[index];
-
+    for (struct survey_point *point; (point = survey_next_point(survey, &s)) != NULL;) {
+        for (enum model_cause c = 0; c < MODEL_CAUSE_COUNT; c++) {
+            if (strcmp(results_column_text(s.statement, 1), model_cause_name(c)) == 0) {
                 point->causes[c] = sqlite3_column_double(s.statement, 2) / point->n_runs;
             }
         }
     }
-    return results_statement_release(&s);
 }
 
 #define MEANS(phase) "avg(" phase "), avg(" phase ") FILTER (WHERE run.state = 'FINISHED'), "
 
-static int load_phases(struct survey *survey)
+static void load_phases(struct survey *survey)
 {
-    struct results_statement s;
-
     _Static_assert(MODEL_PHASE_COUNT == 7, "the statement names every phase");
     // clang-format off
-    survey_statement(survey, &s,
-                     "SELECT run.point_id, " MEANS("detect_ns") MEANS("elect_ns") MEANS("start_ns")
-                     MEANS("replay_ns") MEANS("wait_workers_ns") MEANS("reconcile_ns")
-                     MEANS("redeploy_ns") "count(*) FROM failover JOIN run ON run.id = run_id"
-                     " JOIN point ON point.id = run.point_id WHERE %s GROUP BY run.point_id");
+    struct results_statement s = survey_statement(survey,
+        "SELECT run.point_id, " MEANS("detect_ns") MEANS("elect_ns") MEANS("start_ns")
+        MEANS("replay_ns") MEANS("wait_workers_ns") MEANS("reconcile_ns") MEANS("redeploy_ns")
+        "count(*) FROM failover" SURVEY_OF_RUNS_SQL " GROUP BY run.point_id");
     // clang-format on
-    while (results_statement_row(&s)) {
-        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
+
+    for (struct survey_point *point; (point = survey_next_point(survey, &s)) != NULL;) {
         int column = 1;
 
-        if (index == SURVEY_NONE) {
-            continue;
-        }
-        struct survey_point *point = &survey->points[index];
         for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
             point->phases[p] = sqlite3_column_double(s.statement, column++);
             point->finished_phases[p] = sqlite3_column_double(s.statement, column++);
         }
         point->total_failovers = (uint64_t)sqlite3_column_int64(s.statement, column);
     }
-    return results_statement_release(&s);
 }
 
 // Where a run has several failovers, its loss cannot be told apart by crash.
-static int load_crashes(struct survey *survey)
+static void load_crashes(struct survey *survey)
 {
-    struct results_statement s;
+    struct results_statement s = survey_statement(
+        survey, "SELECT run.point_id, failover.at_ns, effective_delay_ns, run.job_lost_work_ns"
+                " FROM failover" SURVEY_OF_RUNS_SQL " AND failover.n = 0 AND job_failovers = 1"
+                " ORDER BY run.point_id, run.seed, run.id");
+    const struct survey_point *point;
     uint64_t room = 0;
 
     for (uint32_t i = 0; i < survey->n_points; i++) {
         room += survey->points[i].n_failover;
     }
     survey->crashes = SURVEY_NEW(survey, struct survey_crash, room + 1);
-    survey_statement(survey, &s,
-                     "SELECT run.point_id, failover.at_ns, effective_delay_ns,"
-                     " run.job_lost_work_ns, run.job_failovers FROM failover"
-                     " JOIN run ON run.id = run_id JOIN point ON"
-                     " point.id = run.point_id WHERE %s AND failover.n = 0"
-                     " ORDER BY run.point_id, run.seed, run.id");
-    while (survey->n_crashes < room && results_statement_row(&s)) {
-        struct survey_crash *crash = &survey->crashes[survey->n_crashes];
-        bool known = sqlite3_column_type(s.statement, 2) != SQLITE_NULL;
+    while (survey->n_crashes < room && (point = survey_next_point(survey, &s)) != NULL) {
+        const bool known = sqlite3_column_type(s.statement, 2) != SQLITE_NULL;
 
-        if (sqlite3_column_int64(s.statement, 4) != 1) {
-            continue;
-        }
-        crash->point = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
-        crash->at_ns = sqlite3_column_double(s.statement, 1);
-        crash->delay_ns = known ? sqlite3_column_double(s.statement, 2) : (double)NAN;
-        crash->lost_ns = sqlite3_column_double(s.statement, 3);
-        survey->n_crashes += crash->point != SURVEY_NONE ? 1 : 0;
+        survey->crashes[survey->n_crashes++] = (struct survey_crash){
+            .point = (uint32_t)(point - survey->points),
+            .at_ns = sqlite3_column_double(s.statement, 1),
+            .delay_ns = known ? sqlite3_column_double(s.statement, 2) : (double)NAN,
+            .lost_ns = sqlite3_column_double(s.statement, 3)};
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
-static int load_findings(struct survey *survey)
+static void load_violations(struct survey *survey)
 {
-    struct results_statement s;
+    struct results_statement s = survey_statement(
+        survey, "SELECT run.point_id, invariant, hazard, count(DISTINCT run_id), min(seed), rule,"
+                " count(*) OVER (PARTITION BY run.point_id) FROM finding" SURVEY_OF_RUNS_SQL
+                " GROUP BY 1, 2, 3, 6 ORDER BY 1, 4 DESC, 2, 3, 6");
 
-    survey_statement(survey, &s,
-                     "SELECT run.point_id, count(*), count(DISTINCT CASE WHEN"
-                     " hazard IS NULL THEN run_id END) FROM finding"
-                     " JOIN run ON run.id = run_id JOIN point ON"
-                     " point.id = run.point_id WHERE %s GROUP BY run.point_id");
-    while (results_statement_row(&s)) {
-        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
-
-        if (index != SURVEY_NONE) {
-            survey->points[index].n_bugs = (uint32_t)sqlite3_column_int64(s.statement, 2);
-            survey->n_findings += (uint64_t)sqlite3_column_int64(s.statement, 1);
-            survey->n_bugs += survey->points[index].n_bugs;
+    for (struct survey_point *point; (point = survey_next_point(survey, &s)) != NULL;) {
+        if (point->violations == NULL) {
+            point->violations = SURVEY_NEW(survey, struct results_violation,
+                                           (uint64_t)sqlite3_column_int64(s.statement, 6));
         }
+        point->violations[point->n_violations++] = (struct results_violation){
+            .invariant = survey_column(survey, &s, 1),
+            .hazard = survey_column(survey, &s, 2),
+            .runs = (uint32_t)sqlite3_column_int64(s.statement, 3),
+            .seed = (uint64_t)sqlite3_column_int64(s.statement, 4),
+            .root = model_root_cause_named(results_column_text(s.statement, 5))};
     }
-    return results_statement_release(&s);
+}
+
+static void load_bugs(struct survey *survey)
+{
+    struct results_statement s = survey_statement(
+        survey, "SELECT run.point_id, count(DISTINCT run_id) FROM finding" SURVEY_OF_RUNS_SQL
+                " AND hazard IS NULL GROUP BY run.point_id");
+
+    for (struct survey_point *point; (point = survey_next_point(survey, &s)) != NULL;) {
+        point->n_bugs = (uint32_t)sqlite3_column_int64(s.statement, 1);
+    }
 }
 
 // One text of several rows.
-static int join_rows(struct survey *survey, const char *sql, const char *separator,
-                     const char **joined)
+static const char *join_rows(struct survey *survey, const char *sql, const char *separator)
 {
-    struct results_statement s;
-    struct results_text list;
+    struct results_statement s = survey_statement(survey, sql);
+    struct results_text list = {0};
 
-    results_text_init(&list);
-    survey_statement(survey, &s, sql);
     while (results_statement_row(&s)) {
-        const char *row = results_column_text(s.statement, 0);
-
-        results_text_format(&list, "%s%s", list.size > 0 ? separator : "", row != NULL ? row : "");
+        results_text_format(&list, "%s%s", list.size > 0 ? separator : "",
+                            results_column_text(s.statement, 0));
     }
-    *joined = survey_copy(survey, results_text_string(&list));
+    const char *joined = survey_copy(survey, results_text_string(&list));
+
     results_text_release(&list);
-    return results_statement_release(&s);
+    results_statement_release(&s);
+    return joined;
 }
 
-static int load_provenance(struct survey *survey)
+static void load_provenance(struct survey *survey)
 {
-    static const char from[] = " FROM run JOIN point ON point.id = run.point_id"
-                               " LEFT JOIN execution ON execution.run_id = run.id"
-                               " LEFT JOIN build ON build.id = execution.build_id WHERE %s";
-    static const struct {
-        const char *what;
-        const char *rest;
-    } queries[] = {
-        {"SELECT DISTINCT run.recoup", " ORDER BY 1"},
-        {"SELECT DISTINCT build.compiler || ', ' || build.target || ', SQLite ' || build.sqlite ||"
-         " ', GSL ' || build.gsl",
-         " AND build.id IS NOT NULL ORDER BY 1"},
-        {"SELECT coalesce(min(execution.started_at), '')", ""},
-        {"SELECT coalesce(max(execution.started_at), '')", ""},
-    };
-    const char **texts[] = {&survey->versions, &survey->builds, &survey->started, &survey->ended};
-    int code = SQLITE_OK;
-
-    for (size_t i = 0; code == SQLITE_OK && i < sizeof(queries) / sizeof(queries[0]); i++) {
-        struct results_text sql;
-
-        results_text_init(&sql);
-        results_text_format(&sql, "%s%s%s", queries[i].what, from, queries[i].rest);
-        code = join_rows(survey, results_text_string(&sql),
-                         texts[i] == &survey->builds ? "; " : ", ", texts[i]);
-        results_text_release(&sql);
-    }
-    return code;
+    survey->versions =
+        join_rows(survey, "SELECT DISTINCT run.recoup FROM" SURVEY_RUNS_SQL " ORDER BY 1", ", ");
+    survey->builds = join_rows(
+        survey,
+        "SELECT DISTINCT compiler || ', ' || target || ', SQLite ' || sqlite || ', GSL ' || gsl"
+        " FROM build WHERE id IN (SELECT build_id FROM execution" SURVEY_OF_RUNS_SQL ") ORDER BY 1",
+        "; ");
+    survey->started =
+        join_rows(survey, "SELECT min(execution.started_at) FROM execution" SURVEY_OF_RUNS_SQL, "");
+    survey->ended =
+        join_rows(survey, "SELECT max(execution.started_at) FROM execution" SURVEY_OF_RUNS_SQL, "");
 }
 
-int survey_load_details(struct survey *survey)
+static void load_plan(struct survey *survey)
 {
-    int code = load_causes(survey);
+    _Static_assert(SURVEY_BROKEN == 5, "the statement counts every state, in their order");
+    struct results_statement s = survey_statement(
+        survey, "SELECT point_id, sum(state IN ('planned', 'running')), sum(state = 'crashed'),"
+                " sum(state = 'timeout'), sum(state = 'skipped'), sum(state = 'differs')"
+                " FROM plan JOIN point ON point.id = point_id WHERE %s GROUP BY 1");
 
-    if (code == SQLITE_OK) {
-        code = load_phases(survey);
-    }
-    if (code == SQLITE_OK) {
-        code = load_crashes(survey);
-    }
-    if (code == SQLITE_OK) {
-        code = load_findings(survey);
-    }
-    return code == SQLITE_OK ? load_provenance(survey) : code;
-}
-
-static enum survey_broken broken_of(const char *state)
-{
-    static const struct {
-        const char *state;
-        enum survey_broken broken;
-    } states[] = {{"planned", SURVEY_PLANNED}, {"running", SURVEY_PLANNED},
-                  {"crashed", SURVEY_CRASHED}, {"timeout", SURVEY_CUT},
-                  {"skipped", SURVEY_SKIPPED}, {"differs", SURVEY_DIFFERS}};
-
-    for (size_t i = 0; state != NULL && i < sizeof(states) / sizeof(states[0]); i++) {
-        if (strcmp(states[i].state, state) == 0) {
-            return states[i].broken;
+    for (struct survey_point *point; (point = survey_next_point(survey, &s)) != NULL;) {
+        for (int state = 0; state < SURVEY_BROKEN; state++) {
+            point->n_broken[state] = (uint32_t)sqlite3_column_int64(s.statement, 1 + state);
         }
     }
-    return SURVEY_BROKEN;
 }
 
-int survey_load_plan(struct survey *survey)
+void survey_load_details(struct survey *survey)
 {
-    struct results_statement s;
-
-    survey_statement(survey, &s,
-                     "SELECT plan.point_id, plan.state, count(*) FROM plan JOIN point"
-                     " ON point.id = plan.point_id WHERE %s GROUP BY 1, 2");
-    while (results_statement_row(&s)) {
-        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
-        enum survey_broken broken = broken_of(results_column_text(s.statement, 1));
-
-        if (index != SURVEY_NONE && broken < SURVEY_BROKEN) {
-            survey->points[index].n_broken[broken] +=
-                (uint32_t)sqlite3_column_int64(s.statement, 2);
-            survey->n_broken[broken] += (uint64_t)sqlite3_column_int64(s.statement, 2);
-        }
-    }
-    return results_statement_release(&s);
-}
-
-int survey_load_warnings(struct survey *survey)
-{
-    struct results_statement s;
-
-    survey_statement(survey, &s,
-                     "SELECT point_id, warnings FROM summary JOIN point ON"
-                     " point.id = point_id WHERE %s AND given = 'all' AND"
-                     " metric IN ('lost-work', 'effective-delay')");
-    while (results_statement_row(&s)) {
-        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
-        const char *names = results_column_text(s.statement, 1);
-
-        for (uint32_t w = 0; index != SURVEY_NONE && names != NULL && w < RESULTS_WARNING_COUNT;
-             w++) {
-            if (strstr(names, results_warning_name((enum results_warning_id)w)) != NULL) {
-                survey->points[index].warnings |= 1u << w;
-            }
-        }
-    }
-    return results_statement_release(&s);
+    load_causes(survey);
+    load_phases(survey);
+    load_crashes(survey);
+    load_violations(survey);
+    load_bugs(survey);
+    load_provenance(survey);
+    load_plan(survey);
 }

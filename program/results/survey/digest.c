@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What follows from the runs of a survey: means with intervals (Student's t, as in table
-// `summary`), paired differences, the best and the worst point.
+// What follows from the runs of a survey: its totals, averages over points, and the points with the
+// least and the most lost work.
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "results/statistics/compare.h"
 #include "results/survey/parts.h"
@@ -128,92 +129,56 @@ static bool loses_less(const struct survey_point *a, const struct survey_point *
     return order != 0 ? order < 0 : a->all[SURVEY_BYTES].mean < b->all[SURVEY_BYTES].mean;
 }
 
-static int find_least_lost_work(struct survey *survey)
+static void find_least_lost_work(struct survey *survey)
 {
-    int code = SQLITE_OK;
+    const struct survey_point *least = NULL;
 
-    while (code == SQLITE_OK) {
-        survey->least_lost_work = SURVEY_NONE;
+    // Checking a point can flag it, and another one may then come first.
+    do {
+        if (least != NULL) {
+            survey_flag_point(survey, least);
+        }
+        least = NULL;
         for (uint32_t i = 0; i < survey->n_points; i++) {
             const struct survey_point *point = &survey->points[i];
 
-            if (point->n_runs > 0 &&
-                (survey->least_lost_work == SURVEY_NONE ||
-                 loses_less(point, &survey->points[survey->least_lost_work]))) {
-                survey->least_lost_work = i;
-            }
+            least =
+                point->n_runs > 0 && (least == NULL || loses_less(point, least)) ? point : least;
         }
-        if (survey->least_lost_work == SURVEY_NONE ||
-            !survey->points[survey->least_lost_work].pending) {
-            break;
-        }
-        code = survey_flag_point(survey, &survey->points[survey->least_lost_work]);
-    }
-    return code;
+    } while (least != NULL && least->pending);
+    survey->least_lost_work = least != NULL ? (uint32_t)(least - survey->points) : SURVEY_NONE;
 }
 
-static void count_points(struct survey *survey)
+static void count_runs(struct survey *survey)
 {
-    const struct survey_point *first = NULL;
+    survey->n_runs = survey->n_failover_runs = survey->n_bugs = 0;
+    survey->outcomes = (struct results_outcomes){0};
+    memset(survey->n_broken, 0, sizeof(survey->n_broken));
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        const struct survey_point *point = &survey->points[i];
 
+        survey->n_runs += point->n_runs;
+        survey->n_failover_runs += point->n_failover;
+        survey->n_bugs += point->n_bugs;
+        results_outcomes_merge(&survey->outcomes, &point->outcomes);
+        for (int state = 0; state < SURVEY_BROKEN; state++) {
+            survey->n_broken[state] += point->n_broken[state];
+        }
+    }
+}
+
+static void compare_points(struct survey *survey)
+{
     survey->common_seeds = true;
-    survey->n_failover_runs = 0;
     survey->worst = SURVEY_NONE;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
-        double lost = point->all[SURVEY_LOST_WORK].mean;
 
-        if (point->n_runs == 0) {
-            survey->common_seeds = false;
-            continue;
-        }
-        first = first == NULL ? point : first;
-        survey->common_seeds = survey->common_seeds && same_seeds(first, point);
-        survey->n_failover_runs += point->n_failover;
-        if ((survey->worst == SURVEY_NONE ||
-             lost > survey->points[survey->worst].all[SURVEY_LOST_WORK].mean)) {
+        survey->common_seeds &= point->n_runs > 0 && same_seeds(&survey->points[0], point);
+        if (point->n_runs > 0 && (survey->worst == SURVEY_NONE ||
+                                  point->all[SURVEY_LOST_WORK].mean >
+                                      survey->points[survey->worst].all[SURVEY_LOST_WORK].mean)) {
             survey->worst = i;
-        }
-    }
-}
-
-static void find_seeds(struct survey *survey)
-{
-    survey->seeds_min = UINT64_MAX;
-    survey->seeds_max = 0;
-    for (uint32_t i = 0; i < survey->n_points; i++) {
-        const struct survey_point *point = &survey->points[i];
-
-        if (point->n_runs > 0) {
-            uint64_t first = point->runs[0].seed;
-            uint64_t last = point->runs[point->n_runs - 1].seed;
-
-            survey->seeds_min = first < survey->seeds_min ? first : survey->seeds_min;
-            survey->seeds_max = last > survey->seeds_max ? last : survey->seeds_max;
-        }
-    }
-}
-
-// In which of the costs the points that one may choose lie furthest apart, as a ratio.
-static void find_cost(struct survey *survey)
-{
-    static const enum survey_metric costs[] = {SURVEY_BYTES, SURVEY_REQUESTS, SURVEY_COST};
-    double widest = 1.1; // what differs by less is as good as equal
-
-    survey->cost = SURVEY_BYTES;
-    for (size_t c = 0; c < sizeof(costs) / sizeof(costs[0]); c++) {
-        double low = (double)INFINITY;
-        double high = 0;
-
-        for (uint32_t i = 0; i < survey->n_points; i++) {
-            if (survey->points[i].n_runs > 0 && survey->points[i].outcomes.bad == 0) {
-                low = fmin(low, survey->points[i].all[costs[c]].mean);
-                high = fmax(high, survey->points[i].all[costs[c]].mean);
-            }
-        }
-        if (high > 0 && high / fmax(low, 1) > widest) {
-            widest = 1.1 * high / fmax(low, 1);
-            survey->cost = costs[c];
         }
     }
 }
@@ -243,13 +208,10 @@ static void rank_causes(struct survey *survey)
     }
 }
 
-int survey_digest(struct survey *survey)
+void survey_digest(struct survey *survey)
 {
-    int code = find_least_lost_work(survey);
-
-    count_points(survey);
-    find_seeds(survey);
-    find_cost(survey);
+    find_least_lost_work(survey);
+    count_runs(survey);
+    compare_points(survey);
     rank_causes(survey);
-    return code;
 }

@@ -4,7 +4,6 @@
 // does not use.
 #include <stdio.h>
 
-#include "results/database/definition.h"
 #include "results/survey/parts.h"
 #include "scenarios/loader/flink_keys.h"
 
@@ -13,38 +12,21 @@
 #define LISTS_SQL(fault) "point.scenario GLOB '*faults.' || " fault " || '.at = {[tv]*'"
 #define STARTS_RANDOMLY_SQL IS_RANDOM_SQL " AND (" LISTS_SQL("f.name") " OR " LISTS_SQL("f.n") ")"
 
-static int read_history_runs(const struct survey *survey, uint32_t *runs)
+static void load_faults(struct survey *survey)
 {
-    struct results_statement s;
-
-    results_statement_init(&s, survey->database.connection,
-                           "SELECT json_extract(" RESULTS_SWEEP_DEFINITION_SQL
-                           ", '$.origin.history_runs') FROM sweep WHERE sweep_key = ?");
-    results_statement_text(&s, survey->key);
-    *runs = results_statement_row(&s) ? (uint32_t)sqlite3_column_int64(s.statement, 0) : 0;
-    return results_statement_release(&s);
-}
-
-static int load_faults(struct survey *survey, uint32_t history_runs)
-{
-    struct results_statement s;
     // The scenario is joined last, so that the grouping does not copy it for every run.
-    survey_statement(
-        survey, &s,
+    struct results_statement s = survey_statement(
+        survey,
         "SELECT point_id, f.name, is_storage, runs, missed, idle,"
         " count(*) OVER (PARTITION BY point_id), hits, " STARTS_RANDOMLY_SQL
         " FROM (SELECT point_id, fault.n, fault.name, count(operations) > 0 AS is_storage,"
         "  count(*) AS runs, sum(injections = 0) AS missed,"
         "  total(injections > 0 AND operations = 0) AS idle, total(history_failures > 0) AS hits"
-        "  FROM fault JOIN run ON run.id = run_id JOIN point ON point.id = point_id WHERE %s"
+        "  FROM fault" SURVEY_OF_RUNS_SQL
         "  GROUP BY point_id, fault.n) AS f JOIN point ON point.id = point_id"
         " ORDER BY point_id, f.n");
-    while (results_statement_row(&s)) {
-        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
-        if (index == SURVEY_NONE) {
-            continue;
-        }
-        struct results_fault_counts *counts = &survey->points[index].faults;
+    for (struct survey_point *point; (point = survey_next_point(survey, &s)) != NULL;) {
+        struct results_fault_counts *counts = &point->faults;
         if (counts->list == NULL) {
             counts->list = SURVEY_NEW(survey, struct results_fault_count,
                                       (uint64_t)sqlite3_column_int64(s.statement, 6));
@@ -60,22 +42,19 @@ static int load_faults(struct survey *survey, uint32_t history_runs)
             counts->hits =
                 (struct results_hits){.runs = count->runs,
                                       .hit = (uint32_t)sqlite3_column_int64(s.statement, 7),
-                                      .needed = history_runs};
+                                      .needed = survey->history_runs};
         }
     }
-    return results_statement_release(&s);
 }
 
-static int find_unused(struct survey *survey, struct survey_axis *axis)
+static void find_unused(struct survey *survey, struct survey_axis *axis)
 {
     struct results_text text = {0};
     struct scenario_unused unused;
     bool is_unused = axis->key != NULL && survey->n_points > 0;
-    int code = SQLITE_OK;
     for (uint32_t i = 0; is_unused && i < survey->n_points; i++) {
         results_text_clear(&text);
-        code = survey_read_scenario(survey, &survey->points[i], &text);
-        is_unused = code == SQLITE_OK &&
+        is_unused = survey_read_scenario(survey, &survey->points[i], &text) == SQLITE_OK &&
                     scenario_flink_find_unused(results_text_string(&text), axis->key, &unused);
     }
     if (is_unused) {
@@ -85,17 +64,12 @@ static int find_unused(struct survey *survey, struct survey_axis *axis)
         axis->unused = survey_copy(survey, results_text_string(&text));
     }
     results_text_release(&text);
-    return code;
 }
 
-int survey_load_idle(struct survey *survey)
+void survey_load_idle(struct survey *survey)
 {
-    uint32_t history_runs;
-    int code = read_history_runs(survey, &history_runs);
-
-    code = code == SQLITE_OK ? load_faults(survey, history_runs) : code;
-    for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
-        code = find_unused(survey, &survey->axes[a]);
+    load_faults(survey);
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        find_unused(survey, &survey->axes[a]);
     }
-    return code;
 }

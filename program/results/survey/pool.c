@@ -9,7 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "results/database/parts.h"
 #include "results/survey/parts.h"
 #include "scenarios/loader/vocabulary.h"
 #include "util/allocate.h"
@@ -21,7 +20,8 @@ const struct survey *survey_unpooled(const struct survey *survey)
     return survey->source != NULL ? survey->source : survey;
 }
 
-bool survey_pools_axis(const struct survey *pooled, const struct survey_axis *axis)
+// Whether a survey is pooled over this axis of its source.
+static bool pools_axis(const struct survey *pooled, const struct survey_axis *axis)
 {
     for (uint32_t a = 0; a < pooled->n_axes; a++) {
         if (pooled->axes[a].id == axis->id) {
@@ -128,16 +128,15 @@ static void pool_runs(struct survey_point *point, struct results_observation *ru
     free((void *)table);
 }
 
-int survey_pool_metric(const struct survey *pooled, const struct survey_point *point,
-                       const struct model_metric *metric, struct results_value *values)
+void survey_pool_metric(const struct survey *pooled, const struct survey_point *point,
+                        const struct model_metric *metric, struct results_value *values)
 {
     uint32_t n = count_replications(point);
     struct results_value *read = util_calloc(n, sizeof(*read));
     double *sums = util_calloc(n, sizeof(*sums));
-    int code = SQLITE_OK;
-    for (uint32_t m = 0; code == SQLITE_OK && m < point->n_members; m++) {
+    for (uint32_t m = 0; m < point->n_members; m++) {
         const struct survey_point *member = point->members[m];
-        code = survey_read_metric(pooled->source, member, metric, read);
+        survey_read_metric(pooled->source, member, metric, read);
         for (uint32_t i = 0; i < member->n_runs; i++) {
             sums[member->runs[i].replication] +=
                 read[i].null ? RESULTS_UNKNOWN : (double)read[i].value;
@@ -149,7 +148,6 @@ int survey_pool_metric(const struct survey *pooled, const struct survey_point *p
     }
     free(read);
     free(sums);
-    return code;
 }
 
 void survey_pool_flags(const struct survey *pooled, struct survey_point *point)
@@ -160,10 +158,9 @@ void survey_pool_flags(const struct survey *pooled, struct survey_point *point)
         const struct survey_point *member = point->members[m];
         point->pending = point->pending || member->pending;
         point->unchecked = point->unchecked || member->unchecked;
-        point->has_source = point->has_source || member->has_source;
         point->flagged = point->flagged != NULL ? point->flagged : member->flagged;
         for (uint32_t a = 0, own = 0; a < source->n_axes; a++) {
-            if (!survey_pools_axis(pooled, &source->axes[a])) {
+            if (!pools_axis(pooled, &source->axes[a])) {
                 struct survey_setting *setting = &point->settings[own++];
                 setting->flagged =
                     setting->flagged != NULL ? setting->flagged : member->settings[a].flagged;
@@ -203,10 +200,8 @@ static void add_member(struct survey_point *point, const struct survey_point *me
     point->is_fixed = point->is_fixed && member->is_fixed;
     point->has_own_condition = point->has_own_condition || member->has_own_condition;
     point->is_excluded = point->is_excluded || member->is_excluded;
-    point->warnings |= member->warnings;
     point->n_bugs += member->n_bugs;
     point->total_failovers += member->total_failovers;
-    point->busy_slots += share * member->busy_slots;
     point->faultless_bytes += share * member->faultless_bytes;
     point->faultless_requests += share * member->faultless_requests;
     results_backlog_add(&point->backlog, &member->backlog, share);
@@ -244,7 +239,7 @@ static void add_point(struct survey *pooled, const struct survey_point *const *m
                               .members = members,
                               .n_members = n};
     for (uint32_t a = 0, own = 0; a < source->n_axes; a++) {
-        if (!survey_pools_axis(pooled, &source->axes[a])) {
+        if (!pools_axis(pooled, &source->axes[a])) {
             values[own] = first->values[a];
             point->settings[own++] = first->settings[a];
         }
@@ -327,7 +322,7 @@ static void add_all_points(struct survey *pooled, const struct grouping *g)
 }
 
 // Narrows the axes to the values that are left, and finds the conditions again.
-static int finish(struct survey *pooled)
+static void finish(struct survey *pooled)
 {
     const struct survey whole = *pooled;
     uint32_t *all = util_calloc(whole.n_points, sizeof(*all));
@@ -340,10 +335,10 @@ static int finish(struct survey *pooled)
         survey_label_point(pooled, &pooled->points[i]);
         pooled->points[i].stored_label = pooled->points[i].label;
     }
-    return survey_split(pooled);
+    survey_split(pooled);
 }
 
-int survey_pool(struct survey *pooled, const struct survey *source, const bool *is_pooled)
+void survey_pool(struct survey *pooled, const struct survey *source, const bool *is_pooled)
 {
     *pooled = *source;
     sim_arena_init(&pooled->arena, 0);
@@ -362,7 +357,9 @@ int survey_pool(struct survey *pooled, const struct survey *source, const bool *
         }
     }
     add_all_points(pooled, &(struct grouping){source, is_pooled});
-    return pooled->n_points > 0 ? finish(pooled) : SQLITE_OK;
+    if (pooled->n_points > 0) {
+        finish(pooled);
+    }
 }
 
 // --- axes by name --------------------------------------------------------------------------------
@@ -407,20 +404,19 @@ enum survey_status survey_pool_named(struct survey *pooled, struct survey *sourc
             break;
         }
     }
-    if (is_known && (source->is_interrupted || survey_has_gaps(source))) {
+    if (!is_known) {
+        return SURVEY_USAGE;
+    }
+    if (source->is_interrupted || survey_has_gaps(source)) {
         results_text_add(&source->database.message,
                          "--across: the sweep is incomplete; resume it, or merge its shards");
         return SURVEY_USAGE;
     }
-    int code = is_known ? survey_pool(pooled, source, is_pooled) : SQLITE_OK;
-    if (code != SQLITE_OK) {
-        results_database_fail(&source->database, code);
-        return SURVEY_OUTSIDE;
-    }
-    if (is_known && pooled->n_points == 0) {
+    survey_pool(pooled, source, is_pooled);
+    if (pooled->n_points == 0) {
         results_text_add(&source->database.message,
                          "--across: no setting has runs under all of these conditions; give the "
                          "sweep the same settings for each, or select some with --where");
     }
-    return is_known && pooled->n_points > 0 ? SURVEY_OK : SURVEY_USAGE;
+    return pooled->n_points > 0 ? survey_report_error(source) : SURVEY_USAGE;
 }

@@ -14,6 +14,7 @@
 #include "results/survey/parts.h"
 #include "results/survey/review.h"
 #include "sim/assert.h"
+#include "util/allocate.h"
 #include "util/label.h"
 
 #define FACT(cost, id, usual, title, axis)                                                         \
@@ -54,117 +55,67 @@ const char *survey_broken_name(enum survey_broken broken)
     return names[broken];
 }
 
-static uint64_t count_of(struct survey *survey, struct results_statement *s, const char *sql)
+static void load_points(struct survey *survey)
 {
-    uint64_t n = 0;
+    const uint64_t n = survey_count(survey, "SELECT count(*) FROM point WHERE %s");
 
-    survey_statement(survey, s, sql);
-    if (results_statement_row(s)) {
-        n = (uint64_t)sqlite3_column_int64(s->statement, 0);
+    if (n > SURVEY_POINTS_MAX) {
+        results_database_check(survey->queries, SQLITE_TOOBIG);
+        return;
     }
-    return n;
-}
+    struct results_statement s = survey_statement(
+        survey, "SELECT point.id, point.label, point.profile, sweep.name, point.command FROM point"
+                " JOIN sweep ON sweep.id = point.sweep_id WHERE %s ORDER BY " SURVEY_POINT_ORDER);
 
-// Points by their ids, for rows that name them.
-static int load_ids(struct survey *survey)
-{
-    struct results_statement s;
-    uint32_t n = 0;
-
-    survey->ids = SIM_ARENA_NEW(&survey->arena, struct survey_id, (uint64_t)survey->n_points + 1);
-    if (survey->ids == NULL) {
-        return SQLITE_NOMEM;
-    }
-    // The same order as load_points, so that the rank is the index.
-    survey_statement(survey, &s,
-                     "SELECT point.id, row_number() OVER (ORDER BY " SURVEY_POINT_ORDER ") - 1"
-                     " FROM point WHERE %s ORDER BY point.id");
-    while (n < survey->n_points && results_statement_row(&s)) {
-        survey->ids[n].id = sqlite3_column_int64(s.statement, 0);
-        survey->ids[n].index = (uint32_t)sqlite3_column_int64(s.statement, 1);
-        SIM_ASSERT(survey->points[survey->ids[n].index].id == survey->ids[n].id);
-        n++;
-    }
-    return results_statement_release(&s);
-}
-
-static void read_point(struct survey *survey, struct results_statement *s)
-{
-    struct survey_point *point = &survey->points[survey->n_points++];
-    char number[16];
-
-    (void)snprintf(number, sizeof(number), "#%u", survey->n_points);
-    point->id = sqlite3_column_int64(s->statement, 0);
-    point->label = survey_column(survey, s, 1);
-    point->stored_label = point->label;
-    point->profile = survey_column(survey, s, 2);
-    point->scenario = survey_column(survey, s, 3);
-    point->command = survey_column(survey, s, 4);
-    point->short_name = survey_copy(survey, number);
-    s->code = point->short_name == NULL ? SQLITE_NOMEM : s->code;
-}
-
-static int load_points(struct survey *survey)
-{
-    struct results_statement s;
-    uint64_t n = count_of(survey, &s, "SELECT count(*) FROM point WHERE %s");
-    int code = results_statement_release(&s);
-
-    if (code != SQLITE_OK || n > SURVEY_POINTS_MAX) {
-        return code != SQLITE_OK ? code : SQLITE_TOOBIG;
-    }
-    survey->points = SIM_ARENA_NEW(&survey->arena, struct survey_point, n + 1);
-    if (survey->points == NULL) {
-        return SQLITE_NOMEM;
-    }
-    survey_statement(survey, &s,
-                     "SELECT point.id, point.label, point.profile, sweep.name,"
-                     " point.command FROM point JOIN sweep ON"
-                     " sweep.id = point.sweep_id WHERE %s ORDER BY " SURVEY_POINT_ORDER);
+    survey->points = SURVEY_NEW(survey, struct survey_point, n + 1);
     while (survey->n_points < n && results_statement_row(&s)) {
-        read_point(survey, &s);
+        struct survey_point *point = &survey->points[survey->n_points++];
+        char number[16];
+
+        (void)snprintf(number, sizeof(number), "#%u", survey->n_points);
+        point->id = sqlite3_column_int64(s.statement, 0);
+        point->label = point->stored_label = survey_column(survey, &s, 1);
+        point->profile = survey_column(survey, &s, 2);
+        point->scenario = survey_column(survey, &s, 3);
+        point->command = survey_column(survey, &s, 4);
+        point->short_name = survey_copy(survey, number);
     }
-    code = results_statement_release(&s);
-    return code == SQLITE_OK ? load_ids(survey) : code;
+    results_statement_release(&s);
+    survey_index_points(survey, survey);
 }
 
 // `shared`: other files go by this scenario's name, so that only the file tells them apart.
-static int name_point(struct survey *survey, struct survey_point *point, bool shared)
+static void name_point(struct survey *survey, struct survey_point *point, bool shared)
 {
-    struct results_text label;
     const char *more = point->label;
 
     if (survey->is_sweep && more[0] != '\0') {
-        return SQLITE_OK;
+        return;
     }
     if (more[0] == '\0' && shared) {
         more = results_label_of_command(point->command);
     }
-    results_text_init(&label);
-    results_text_format(&label, "%s%s%s", point->scenario, more[0] != '\0' ? ": " : "", more);
-    point->label = survey_copy(survey, results_text_string(&label));
-    results_text_release(&label);
-    return point->label == NULL ? SQLITE_NOMEM : SQLITE_OK;
+    char *label = util_format("%s%s%s", point->scenario, more[0] != '\0' ? ": " : "", more);
+
+    point->label = survey_copy(survey, label);
+    free(label);
 }
 
 // A point of single runs is known by its scenario, too; that of a sweep by its axes alone. Those of
 // one scenario stand side by side.
-static int name_points(struct survey *survey)
+static void name_points(struct survey *survey)
 {
-    int code = SQLITE_OK;
-
-    for (uint32_t from = 0, to = 0; from < survey->n_points && code == SQLITE_OK; from = to) {
+    for (uint32_t from = 0, to = 0; from < survey->n_points; from = to) {
         uint32_t n_bare = 0;
 
         while (to < survey->n_points &&
                strcmp(survey->points[to].scenario, survey->points[from].scenario) == 0) {
             n_bare += survey->points[to++].label[0] == '\0' ? 1 : 0;
         }
-        for (uint32_t i = from; i < to && code == SQLITE_OK; i++) {
-            code = name_point(survey, &survey->points[i], n_bare > 1);
+        for (uint32_t i = from; i < to; i++) {
+            name_point(survey, &survey->points[i], n_bare > 1);
         }
     }
-    return code;
 }
 
 static enum model_outcome outcome_named(const char *name)
@@ -248,17 +199,6 @@ static const char *metric_expression(const struct survey *survey, enum survey_me
     return id == MODEL_METRIC_io_server_requests ? RESULTS_REQUESTS_SQL : model_metric(id)->column;
 }
 
-static int find_usual_io(struct survey *survey)
-{
-    struct results_statement s;
-    uint64_t lacking = count_of(survey, &s,
-                                "SELECT count(*) FROM run JOIN point ON point.id = run.point_id"
-                                " WHERE io_faultless_event_store_bytes IS NULL AND (%s)");
-
-    survey->has_usual_io = lacking == 0;
-    return results_statement_release(&s);
-}
-
 static void runs_query(const struct survey *survey, struct results_text *sql)
 {
     results_text_add(sql, "SELECT run.point_id, run.id, run.seed, replication, job_outcome,"
@@ -269,73 +209,31 @@ static void runs_query(const struct survey *survey, struct results_text *sql)
     for (uint32_t m = 0; m < SURVEY_METRICS; m++) {
         results_text_format(sql, ", %s", metric_expression(survey, (enum survey_metric)m));
     }
-    results_text_add(sql, " FROM run JOIN point ON point.id = run.point_id WHERE %s"
-                          " ORDER BY run.point_id, run.seed, run.id");
+    results_text_add(sql, " FROM" SURVEY_RUNS_SQL " ORDER BY run.point_id, run.seed, run.id");
 }
 
-static int load_runs(struct survey *survey)
+static void load_runs(struct survey *survey)
 {
-    struct results_statement s;
-    struct results_text sql;
-    uint64_t n = count_of(survey, &s,
-                          "SELECT count(*) FROM run JOIN point ON"
-                          " point.id = run.point_id WHERE %s");
-    int code = results_statement_release(&s);
-    struct results_observation *runs =
-        SIM_ARENA_NEW(&survey->arena, struct results_observation, n + 1);
+    const uint64_t n = survey_count(survey, "SELECT count(*) FROM" SURVEY_RUNS_SQL);
+    struct results_observation *run = SURVEY_NEW(survey, struct results_observation, n + 1);
+    const struct results_observation *end = run + n;
+    struct results_text sql = {0};
+    struct survey_point *point;
 
-    if (code != SQLITE_OK || runs == NULL) {
-        return code != SQLITE_OK ? code : SQLITE_NOMEM;
-    }
-    results_text_init(&sql);
+    survey->has_usual_io = survey_count(survey, "SELECT count(*) FROM" SURVEY_RUNS_SQL
+                                                " AND io_faultless_event_store_bytes IS NULL") == 0;
     runs_query(survey, &sql);
-    survey_statement(survey, &s, results_text_string(&sql));
-    results_text_release(&sql);
-    while (survey->n_runs < n && results_statement_row(&s)) {
-        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, RUN_POINT));
-        struct results_observation *run = &runs[survey->n_runs++];
+    struct results_statement s = survey_statement(survey, results_text_string(&sql));
 
-        SIM_ASSERT(index != SURVEY_NONE);
-        struct survey_point *point = &survey->points[index];
-
+    for (; run < end && (point = survey_next_point(survey, &s)) != NULL; run++) {
         *run = read_run(survey, s.statement);
         point->runs = point->n_runs++ == 0 ? run : point->runs;
         point->n_failover += run->has_failover;
         point->n_findings += sqlite3_column_int64(s.statement, RUN_FINDINGS) > 0;
         point->lacks_heap_model |= sqlite3_column_int64(s.statement, RUN_LACKS_HEAP_MODEL) != 0;
     }
-    return results_statement_release(&s);
-}
-
-#define VIOLATIONS_SQL                                                                             \
-    "SELECT run.point_id, invariant, hazard, count(DISTINCT run_id), min(seed), rule"              \
-    " FROM finding JOIN run ON run.id = run_id JOIN point ON point.id = run.point_id WHERE %s"     \
-    " GROUP BY 1, 2, 3, 6 ORDER BY 1, 4 DESC, 2, 3, 6"
-
-static int load_violations(struct survey *survey)
-{
-    struct results_statement s;
-    uint64_t n = count_of(survey, &s, "SELECT count(*) FROM (" VIOLATIONS_SQL ")");
-    int code = results_statement_release(&s);
-    struct results_violation *all = SIM_ARENA_NEW(&survey->arena, struct results_violation, n + 1);
-
-    if (code != SQLITE_OK || all == NULL) {
-        return code != SQLITE_OK ? code : SQLITE_NOMEM;
-    }
-    survey_statement(survey, &s, VIOLATIONS_SQL);
-    for (uint64_t i = 0; i < n && results_statement_row(&s); i++) {
-        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
-
-        all[i].invariant = survey_column(survey, &s, 1);
-        all[i].hazard = survey_column(survey, &s, 2);
-        all[i].runs = (uint32_t)sqlite3_column_int64(s.statement, 3);
-        all[i].seed = (uint64_t)sqlite3_column_int64(s.statement, 4);
-        all[i].root = model_root_cause_named(results_column_text(s.statement, 5));
-        if (index != SURVEY_NONE && survey->points[index].n_violations++ == 0) {
-            survey->points[index].violations = &all[i];
-        }
-    }
-    return results_statement_release(&s);
+    results_statement_release(&s);
+    results_text_release(&sql);
 }
 
 bool survey_measures(const struct survey_point *point, const struct model_metric *metric)
@@ -363,19 +261,19 @@ static void add_metric_sql(const struct survey *survey, const struct model_metri
 int survey_read_metric(const struct survey *survey, const struct survey_point *point,
                        const struct model_metric *metric, struct results_value *values)
 {
-    struct results_statement s;
-    struct results_text sql;
+    struct results_text sql = {0};
 
     if (point->n_members > 0) {
-        return survey_pool_metric(survey, point, metric, values);
+        survey_pool_metric(survey, point, metric, values);
+        return survey->queries->code;
     }
-    results_text_init(&sql);
     results_text_add(&sql, "SELECT ");
     add_metric_sql(survey, metric, &sql);
     results_text_add(&sql, " FROM run WHERE point_id = ? ORDER BY seed, id");
-    results_statement_init(&s, survey->database.connection, results_text_string(&sql));
+    struct results_statement s =
+        RESULTS_PREPARE(survey->queries, results_text_string(&sql), point->id);
+
     results_text_release(&sql);
-    results_statement_i64(&s, point->id);
     for (uint32_t i = 0; i < point->n_runs && results_statement_row(&s); i++) {
         values[i].null = sqlite3_column_type(s.statement, 0) == SQLITE_NULL;
         values[i].value = sqlite3_column_int64(s.statement, 0);
@@ -386,47 +284,41 @@ int survey_read_metric(const struct survey *survey, const struct survey_point *p
 int survey_read_scenario(const struct survey *survey, const struct survey_point *point,
                          struct results_text *canonical)
 {
-    struct results_statement s;
+    struct results_statement s =
+        RESULTS_PREPARE(survey->queries, "SELECT scenario FROM point WHERE id = ?", point->id);
 
-    results_statement_init(&s, survey->database.connection,
-                           "SELECT scenario FROM point WHERE id = ?");
-    results_statement_i64(&s, point->id);
     if (results_statement_row(&s)) {
         results_text_add(canonical, results_column_text(s.statement, 0));
     }
     return results_statement_release(&s);
 }
 
-static void summarize_point(struct survey *survey, struct survey_point *point)
+static void summarize_point(struct survey_point *point)
 {
     point->outcomes = results_summarize_outcomes(point->runs, point->n_runs);
     // The reports of a database count wrong output only in the runs that finish.
     point->outcomes.left_rows = 0;
-    results_outcomes_merge(&survey->outcomes, &point->outcomes);
     for (enum survey_metric m = 0; m < SURVEY_METRICS; m++) {
         point->all[m] = survey_summarize(point, m, 0);
     }
 }
 
 // Shards plan only their own runs, so the plan is compared with the definition.
-static int find_missing_runs(struct survey *survey)
+static bool lacks_runs(const struct survey *survey)
 {
-    struct results_statement s;
-
-    results_statement_init(
-        &s, survey->database.connection,
-        "WITH part AS MATERIALIZED (SELECT id,"
-        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.points') AS points,"
-        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL
-        ", '$.replications.at_least') AS runs FROM sweep"
-        "  WHERE sweep_key = ?1 OR " RESULTS_SWEEP_PARENT_SQL " = ?2)"
-        " SELECT 1 FROM part WHERE points > (SELECT count(*) FROM point WHERE sweep_id = part.id)"
-        " OR EXISTS (SELECT 1 FROM point WHERE sweep_id = part.id AND runs > (SELECT count(*)"
-        "  FROM plan WHERE point_id = point.id AND state NOT IN ('planned', 'running')))");
-    results_statement_text(&s, survey->key);
-    results_statement_text(&s, survey->name);
-    survey->lacks_runs = results_statement_row(&s);
-    return results_statement_release(&s);
+    return RESULTS_QUERY(survey->queries,
+                         "WITH part AS MATERIALIZED (SELECT id,"
+                         " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.points') AS points,"
+                         " json_extract(" RESULTS_SWEEP_DEFINITION_SQL
+                         ", '$.replications.at_least') AS runs FROM sweep"
+                         "  WHERE sweep_key = ?1 OR " RESULTS_SWEEP_PARENT_SQL " = ?2)"
+                         " SELECT 1 FROM part WHERE points > (SELECT count(*) FROM point WHERE "
+                         "sweep_id = part.id)"
+                         " OR EXISTS (SELECT 1 FROM point WHERE sweep_id = part.id AND runs > "
+                         "(SELECT count(*)"
+                         "  FROM plan WHERE point_id = point.id AND state NOT IN ('planned', "
+                         "'running'))) LIMIT 1",
+                         survey->key, survey->name) != 0;
 }
 
 bool survey_exceeds_heap(const struct survey_point *point)
@@ -442,80 +334,44 @@ uint64_t survey_heap_need_bytes(const struct survey_point *point)
 }
 
 // What is needed of each point, but not of each run.
-static int load_aggregates(struct survey *survey)
+static void load_aggregates(struct survey *survey)
 {
-    struct results_statement s;
+    struct results_statement s = survey_statement(
+        survey, "SELECT point.id, max(jobmanager_heap_needed_bytes),"
+                " max(jobmanager_heap_limit_bytes), avg(io_faultless_event_store_bytes),"
+                " avg(io_faultless_server_requests), avg(job_lost_work_ns),"
+                " max(io_event_store_lag_ns), avg(io_backlog_loss_pause_ns),"
+                " avg(io_backlog_loss_interval_ns), avg(io_backlog_loss_buffer_ns),"
+                " avg(io_backlog_loss_storage_ns) FROM" SURVEY_RUNS_SQL " GROUP BY 1");
 
-    survey_statement(
-        survey, &s,
-        "SELECT point.id, max(jobmanager_heap_needed_bytes),"
-        " max(jobmanager_heap_limit_bytes), avg(iif(state = 'FINISHED', 1.0 *"
-        " job_useful_ns / coalesce(job_faultless_makespan_ns, job_makespan_ns), NULL)),"
-        " avg(io_faultless_event_store_bytes), avg(io_faultless_server_requests),"
-        " avg(job_lost_work_ns), max(io_event_store_lag_ns), avg(io_backlog_loss_pause_ns),"
-        " avg(io_backlog_loss_interval_ns), avg(io_backlog_loss_buffer_ns),"
-        " avg(io_backlog_loss_storage_ns)"
-        " FROM run JOIN point"
-        " ON point.id = run.point_id WHERE %s GROUP BY 1");
-    while (results_statement_row(&s)) {
-        uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
-
-        if (index != SURVEY_NONE) {
-            struct survey_point *point = &survey->points[index];
-
-            point->heap_needed_bytes = (uint64_t)sqlite3_column_int64(s.statement, 1);
-            point->heap_stated_bytes = (uint64_t)sqlite3_column_int64(s.statement, 2);
-            point->busy_slots = sqlite3_column_double(s.statement, 3);
-            point->faultless_bytes = real_or_unknown(s.statement, 4);
-            point->faultless_requests = real_or_unknown(s.statement, 5);
-            point->backlog.all_lost_ns = sqlite3_column_double(s.statement, 6);
-            point->backlog.longest_lag_ns = sqlite3_column_double(s.statement, 7);
-            for (int i = 0; i < MODEL_BACKLOG_REMEDIES; i++) {
-                point->backlog.loss_ns[i] = sqlite3_column_double(s.statement, 8 + i);
-            }
-            point->flagged = survey_exceeds_heap(point) ? hazard_find("HEAP") : NULL;
+    for (struct survey_point *point; (point = survey_next_point(survey, &s)) != NULL;) {
+        point->heap_needed_bytes = (uint64_t)sqlite3_column_int64(s.statement, 1);
+        point->heap_stated_bytes = (uint64_t)sqlite3_column_int64(s.statement, 2);
+        point->faultless_bytes = real_or_unknown(s.statement, 3);
+        point->faultless_requests = real_or_unknown(s.statement, 4);
+        point->backlog.all_lost_ns = sqlite3_column_double(s.statement, 5);
+        point->backlog.longest_lag_ns = sqlite3_column_double(s.statement, 6);
+        for (int i = 0; i < MODEL_BACKLOG_REMEDIES; i++) {
+            point->backlog.loss_ns[i] = sqlite3_column_double(s.statement, 7 + i);
         }
+        point->flagged = survey_exceeds_heap(point) ? hazard_find("HEAP") : NULL;
     }
-    return results_statement_release(&s);
 }
 
-static int survey_load_points(struct survey *survey)
+void survey_load(struct survey *survey)
 {
-    int code = load_points(survey);
-
-    if (code == SQLITE_OK) {
-        code = name_points(survey);
+    load_points(survey);
+    name_points(survey);
+    load_runs(survey);
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        summarize_point(&survey->points[i]);
     }
-    code = code == SQLITE_OK ? find_usual_io(survey) : code;
-    if (code == SQLITE_OK) {
-        code = load_runs(survey);
-    }
-    for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
-        summarize_point(survey, &survey->points[i]);
-    }
-    code = code == SQLITE_OK ? load_aggregates(survey) : code;
-    code = code == SQLITE_OK && survey->is_sweep ? find_missing_runs(survey) : code;
-    return code == SQLITE_OK ? load_violations(survey) : code;
-}
-
-int survey_load(struct survey *survey)
-{
-    int code = survey_load_points(survey);
-
-    if (code == SQLITE_OK) {
-        code = survey_load_axes(survey);
-    }
-    code = code == SQLITE_OK ? survey_load_origins(survey) : code;
-    if (code == SQLITE_OK) {
-        code = survey_flag_points(survey);
-    }
-    if (code == SQLITE_OK) {
-        code = survey_load_details(survey);
-    }
-    if (code == SQLITE_OK) {
-        code = survey_load_plan(survey);
-    }
-    code = code == SQLITE_OK ? survey_load_idle(survey) : code;
-    code = code == SQLITE_OK ? survey_load_bounds(survey) : code;
-    return code == SQLITE_OK ? survey_load_warnings(survey) : code;
+    load_aggregates(survey);
+    survey->lacks_runs = survey->is_sweep && lacks_runs(survey);
+    survey_load_axes(survey);
+    survey_load_origins(survey);
+    survey_flag_points(survey);
+    survey_load_details(survey);
+    survey_load_idle(survey);
+    survey_load_bounds(survey);
 }

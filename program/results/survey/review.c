@@ -60,12 +60,12 @@ int survey_review_init(struct survey_review *review, const struct survey *survey
         review->context.job = has_digests ? (struct hazard_job){0} : review->context.job;
         hazard_lint(&review->context, &review->report);
     } else if (status == SCENARIO_ENOMEM) {
-        code = SQLITE_NOMEM;
+        results_database_check(survey->queries, SQLITE_NOMEM);
     }
     results_text_release(&canonical);
     results_text_release(&replaced);
     results_text_release(&yaml);
-    return code;
+    return survey->queries->code;
 }
 
 void survey_review_release(struct survey_review *review)
@@ -94,50 +94,32 @@ static void lint_with_default(const struct survey_review *review,
     hazard_lint(&context, report);
 }
 
-int survey_review_value(const struct survey_review *review, const char *path,
-                        const struct hazard **flagged, struct hazard_report *companions)
+// Returns the rule that rejects the point's value of the axis `path`, or NULL.
+static const struct hazard *review_value(const struct survey_review *review, const char *path)
 {
     const struct scenario_option *option = option_of(path);
-    const struct hazard_finding *rejecting;
+    const struct hazard *flagged = NULL;
     struct hazard_report with_default;
-    bool is_fix;
 
-    *flagged = NULL;
     if (option == NULL || review->report.n_errors + review->report.n_warnings == 0) {
-        return SQLITE_OK;
+        return NULL;
     }
-    rejecting = results_rule_rejecting(&review->report, option->key);
-    if (rejecting != NULL || option->fallback == NULL) {
-        *flagged = rejecting != NULL ? rejecting->hazard : NULL;
-        return SQLITE_OK;
-    }
-    // The value causes the findings that Flink's default does not have.
-    lint_with_default(review, option, &with_default);
-    is_fix = results_rule_rejecting(&with_default, option->key) != NULL;
-    for (uint32_t i = 0; *flagged == NULL && i < review->report.n_findings; i++) {
-        const struct hazard_finding *finding = &review->report.findings[i];
+    const struct hazard_finding *rejecting = results_rule_rejecting(&review->report, option->key);
 
-        if (!results_rule_is_new(finding, &with_default)) {
-            continue;
-        }
-        if (!is_fix) {
-            *flagged = finding->hazard;
-        } else if (companions != NULL && !finding->hazard->is_manual) {
-            hazard_report_add(companions, finding);
+    if (rejecting != NULL || option->fallback == NULL) {
+        return rejecting != NULL ? rejecting->hazard : NULL;
+    }
+    // The value causes the findings that Flink's default does not have, unless it is a fix itself.
+    lint_with_default(review, option, &with_default);
+    const bool is_fix = results_rule_rejecting(&with_default, option->key) != NULL;
+
+    for (uint32_t i = 0; !is_fix && flagged == NULL && i < review->report.n_findings; i++) {
+        if (results_rule_is_new(&review->report.findings[i], &with_default)) {
+            flagged = review->report.findings[i].hazard;
         }
     }
     hazard_report_release(&with_default);
-    return SQLITE_OK;
-}
-
-static bool has_source(const struct model_config *config)
-{
-    for (uint32_t i = 0; i < config->n_stages; i++) {
-        if (config->stages[i].source.present) {
-            return true;
-        }
-    }
-    return false;
+    return flagged;
 }
 
 // That needs a source. A real job has one, even if its scenario leaves it out.
@@ -157,26 +139,16 @@ static bool reports_error(const struct survey_review *review, const struct hazar
     return finding != NULL && finding->severity == HAZARD_ERROR;
 }
 
-static int flag_point(const struct survey *survey, struct survey_point *point)
+static void flag_point(const struct survey *survey, struct survey_point *point)
 {
     struct survey_review review;
-    int code = SQLITE_OK;
 
-    if (point->n_members > 0) {
-        for (uint32_t m = 0; code == SQLITE_OK && m < point->n_members; m++) {
-            code = survey_flag_point(survey->source, point->members[m]);
-        }
-        survey_pool_flags(survey, point);
-        return code;
-    }
-    code = survey_review_init(&review, survey, point);
+    survey_review_init(&review, survey, point);
     point->pending = false;
     point->unchecked = !review.restored;
     point->heap_estimated_bytes = point->heap_needed_bytes > 0 ? review.heap_estimated_bytes : 0;
-    point->has_source = has_source(&review.scenario.config);
-    for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
-        code =
-            survey_review_value(&review, survey->axes[a].path, &point->settings[a].flagged, NULL);
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        point->settings[a].flagged = review_value(&review, survey->axes[a].path);
         point->settings[a].is_error = reports_error(&review, point->settings[a].flagged);
         // A scenario that cannot be restored has a zeroed pause, which says nothing.
         point->settings[a].can_stop_logging =
@@ -187,30 +159,39 @@ static int flag_point(const struct survey *survey, struct survey_point *point)
         }
     }
     survey_review_release(&review);
-    return code;
 }
 
 int survey_flag_point(const struct survey *survey, const struct survey_point *selected)
 {
-    return selected->pending ? flag_point(survey, &survey->points[selected - survey->points])
-                             : SQLITE_OK;
+    if (!selected->pending) {
+        return survey->queries->code;
+    }
+    struct survey_point *point = &survey->points[selected - survey->points];
+
+    if (point->n_members > 0) {
+        for (uint32_t m = 0; m < point->n_members; m++) {
+            survey_flag_point(survey->source, point->members[m]);
+        }
+        survey_pool_flags(survey, point);
+    } else {
+        flag_point(survey, point);
+    }
+    return survey->queries->code;
 }
 
-int survey_flag_points(struct survey *survey)
+void survey_flag_points(struct survey *survey)
 {
     bool has_options = false;
-    int code = SQLITE_OK;
 
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         has_options = has_options || option_of(survey->axes[a].path) != NULL;
     }
-    for (uint32_t i = 0; has_options && code == SQLITE_OK && i < survey->n_points; i++) {
+    for (uint32_t i = 0; has_options && i < survey->n_points; i++) {
         survey->points[i].pending = survey->points[i].n_runs > 0;
         if (survey->n_points <= EAGER_POINTS_MAX) {
-            code = survey_flag_point(survey, &survey->points[i]);
+            survey_flag_point(survey, &survey->points[i]);
         }
     }
-    return code;
 }
 
 static void describe_flag(const struct survey *survey, const struct survey_point *point,

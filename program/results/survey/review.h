@@ -21,15 +21,10 @@ int survey_review_init(struct survey_review *review, const struct survey *survey
 // Frees a review. Accepts a zeroed one.
 void survey_review_release(struct survey_review *review);
 
-// Checks the point's value of the axis `path`. `flagged` receives the rule that rejects the value,
-// or NULL. A value that fixes one rule may need the fixes of others; those findings are appended to
-// `companions`, unless it is NULL.
-int survey_review_value(const struct survey_review *review, const char *path,
-                        const struct hazard **flagged, struct hazard_report *companions);
 // Sets `flagged` and `unchecked` in all points and their settings. Restoring a scenario is slow, so
 // the points of a large sweep stay `pending` and count as unflagged. Whoever selects a pending
 // point must call survey_flag_point and select again.
-int survey_flag_points(struct survey *survey);
+void survey_flag_points(struct survey *survey);
 // Checks one of the survey's points if it is pending.
 int survey_flag_point(const struct survey *survey, const struct survey_point *selected);
 

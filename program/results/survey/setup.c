@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "results/database/statement.h"
+#include "results/database/query.h"
 #include "results/survey/survey.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "util/estimate.h"
@@ -211,14 +211,14 @@ static void find_triggers(const char *lines, struct results_text *triggers)
 }
 
 // A distribution can be so narrow that it is one moment too. The runs show how much it covers.
-static int read_window(const struct survey *survey, const struct survey_point *point,
-                       struct survey_setup *setup)
+static void read_window(const struct survey *survey, const struct survey_point *point,
+                        struct survey_setup *setup)
 {
-    struct results_statement s;
-    results_statement_init(&s, survey->database.connection,
-                           "SELECT min(at_ns), max(at_ns), avg(job_faultless_makespan_ns), count(*)"
-                           " FROM failover JOIN run ON run.id = run_id WHERE point_id = ?");
-    results_statement_i64(&s, point->id);
+    struct results_statement s =
+        RESULTS_PREPARE(survey->queries,
+                        "SELECT min(at_ns), max(at_ns), avg(job_faultless_makespan_ns), count(*)"
+                        " FROM failover JOIN run ON run.id = run_id WHERE point_id = ?",
+                        point->id);
     if (results_statement_row(&s) && sqlite3_column_int64(s.statement, 3) >= WINDOW_FAILURES_MIN) {
         const double from_ns = sqlite3_column_double(s.statement, 0);
         const double to_ns = sqlite3_column_double(s.statement, 1);
@@ -228,20 +228,19 @@ static int read_window(const struct survey *survey, const struct survey_point *p
                            from_ns / unit.size, to_ns / unit.size, unit.name);
         }
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
 // A pooled point has one moment only if all its members have the same.
-static int read_moment(const struct survey *survey, const struct survey_point *point,
-                       const char *lines, struct survey_setup *setup)
+static void read_moment(const struct survey *survey, const struct survey_point *point,
+                        const char *lines, struct survey_setup *setup)
 {
     struct results_text triggers = {0};
-    int code = SQLITE_OK;
     find_triggers(lines, &triggers);
-    for (uint32_t m = 1; code == SQLITE_OK && triggers.size > 0 && m < point->n_members; m++) {
+    for (uint32_t m = 1; triggers.size > 0 && m < point->n_members; m++) {
         struct results_text scenario = {0};
         struct results_text other = {0};
-        code = survey_read_scenario(survey, point->members[m], &scenario);
+        survey_read_scenario(survey, point->members[m], &scenario);
         find_triggers(results_text_string(&scenario), &other);
         if (strcmp(results_text_string(&triggers), results_text_string(&other)) != 0) {
             results_text_clear(&triggers);
@@ -251,26 +250,26 @@ static int read_moment(const struct survey *survey, const struct survey_point *p
     }
     const char *all = results_text_string(&triggers);
     const bool is_one_time = util_starts_with(all, "at ") && strchr(all, ',') == NULL;
-    if (code == SQLITE_OK && strchr(all, '{') != NULL) {
-        code = read_window(survey, point, setup);
+    if (strchr(all, '{') != NULL) {
+        read_window(survey, point, setup);
     } else if (triggers.size > 0) {
         (void)snprintf(setup->moment, sizeof(setup->moment), "%s",
                        is_one_time ? all : "at the same times or triggers");
     }
     results_text_release(&triggers);
-    return code;
 }
 
 int survey_read_setup(const struct survey *survey, const struct survey_point *point,
                       struct survey_setup *setup)
 {
     struct results_text text = {0};
-    int code = survey_read_scenario(survey, point, &text);
+
+    survey_read_scenario(survey, point, &text);
     const char *lines = results_text_string(&text);
 
     *setup = (struct survey_setup){0};
     read_failure(survey, point, lines, setup);
-    code = code == SQLITE_OK ? read_moment(survey, point, lines, setup) : code;
+    read_moment(survey, point, lines, setup);
     results_text_release(&text);
-    return code;
+    return survey->queries->code;
 }

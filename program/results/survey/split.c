@@ -57,25 +57,6 @@ static void narrow_axis(struct survey *owner, struct survey *part, uint32_t a, u
     survey_group_values(owner, axis);
 }
 
-static bool has_lower_id(const void *a, const void *b, const void *context)
-{
-    (void)context;
-    return ((const struct survey_id *)a)->id < ((const struct survey_id *)b)->id;
-}
-
-static void add_point(struct survey *part, const struct survey_point *point)
-{
-    uint32_t index = part->n_points++;
-    part->points[index] = *point;
-    part->ids[index] = (struct survey_id){point->id, index};
-    part->n_runs += point->n_runs;
-    part->n_bugs += point->n_bugs;
-    results_outcomes_merge(&part->outcomes, &point->outcomes);
-    for (int state = 0; state < SURVEY_BROKEN; state++) {
-        part->n_broken[state] += point->n_broken[state];
-    }
-}
-
 static const char *select_in_sql(struct survey *owner, const struct survey *part)
 {
     struct results_text sql = {0};
@@ -94,19 +75,16 @@ void survey_take_points(struct survey *owner, const struct survey *whole, const 
     uint32_t *values = SURVEY_NEW(owner, uint32_t, (uint64_t)n * whole->n_axes + 1);
     part->axes = SURVEY_NEW(owner, struct survey_axis, (uint64_t)whole->n_axes + 1);
     part->points = SURVEY_NEW(owner, struct survey_point, n);
-    part->ids = SURVEY_NEW(owner, struct survey_id, n);
     memcpy(part->axes, whole->axes, whole->n_axes * sizeof(*part->axes));
-    memset(&part->outcomes, 0, sizeof(part->outcomes));
-    memset(part->n_broken, 0, sizeof(part->n_broken));
-    part->n_points = part->n_crashes = 0;
-    part->n_runs = part->n_bugs = 0;
+    part->n_points = n;
+    part->n_crashes = 0;
     for (uint32_t i = 0; i < n; i++) {
         uint32_t *row = &values[(size_t)i * whole->n_axes];
-        add_point(part, &whole->points[points[i]]);
+        part->points[i] = whole->points[points[i]];
         memcpy(row, part->points[i].values, whole->n_axes * sizeof(*row));
         part->points[i].values = row;
     }
-    util_sort(part->ids, n, sizeof(*part->ids), has_lower_id, NULL);
+    survey_index_points(owner, part);
     part->where = select_in_sql(owner, part);
     for (uint32_t a = 0; a < part->n_axes; a++) {
         narrow_axis(owner, part, a, values);
@@ -184,7 +162,7 @@ static void list_conditions(struct survey *survey)
     }
 }
 
-static int make_part(struct survey *whole, struct survey_condition *condition)
+static void make_part(struct survey *whole, struct survey_condition *condition)
 {
     struct survey *part = condition->survey = SURVEY_NEW(whole, struct survey, 1);
     *part = *whole;
@@ -196,20 +174,18 @@ static int make_part(struct survey *whole, struct survey_condition *condition)
     find_current(part, false);
     // Checking a point is slow, and a sample can have thousands that have no alternative.
     part->points[0].pending = part->points[0].pending && part->n_points > 1;
-    return survey_digest(part);
+    survey_digest(part);
 }
 
-int survey_split(struct survey *survey)
+void survey_split(struct survey *survey)
 {
     list_conditions(survey);
     find_current(survey, survey->n_conditions > 1);
     survey->conditions[0].survey = survey;
-    int code = survey_digest(survey);
-    for (uint32_t c = 0; code == SQLITE_OK && survey->n_conditions > 1 && c < survey->n_conditions;
-         c++) {
-        code = make_part(survey, &survey->conditions[c]);
+    survey_digest(survey);
+    for (uint32_t c = 0; survey->n_conditions > 1 && c < survey->n_conditions; c++) {
+        make_part(survey, &survey->conditions[c]);
     }
-    return code;
 }
 
 void survey_set_interrupted(struct survey *survey, bool is_interrupted)
@@ -243,7 +219,7 @@ static bool mark_kept(struct survey *survey, const bool *is_selected, bool *is_k
     return has_all;
 }
 
-int survey_select(struct survey *survey, const bool *is_selected)
+void survey_select(struct survey *survey, const bool *is_selected)
 {
     bool *is_kept = util_calloc((size_t)survey->n_points + 1, sizeof(*is_kept));
     uint32_t *points = util_calloc((size_t)survey->n_points + 1, sizeof(*points));
@@ -263,5 +239,5 @@ int survey_select(struct survey *survey, const bool *is_selected)
     // They were simulated under the scenario's own condition.
     survey->hides_sensitivities = !has_own;
     survey->is_selection = true;
-    return survey_split(survey);
+    survey_split(survey);
 }

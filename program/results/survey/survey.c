@@ -16,6 +16,7 @@
 #include "sim/assert.h"
 #include "util/allocate.h"
 #include "util/names.h"
+#include "util/sort.h"
 
 void *survey_allocated(void *memory)
 {
@@ -37,18 +38,62 @@ const char *survey_column(struct survey *survey, struct results_statement *s, in
     return survey_copy(survey, results_column_text(s->statement, column));
 }
 
-void survey_statement(struct survey *survey, struct results_statement *s, const char *format)
+struct results_statement survey_statement(const struct survey *survey, const char *format)
 {
     const char *hole = strstr(format, "%s");
-    struct results_text sql;
 
     SIM_ASSERT(hole != NULL);
-    results_text_init(&sql);
-    results_text_bytes(&sql, format, (size_t)(hole - format));
-    results_text_add(&sql, survey->where);
-    results_text_add(&sql, hole + 2);
-    results_statement_init(s, survey->database.connection, results_text_string(&sql));
-    results_text_release(&sql);
+    char *sql = util_format("%.*s%s%s", (int)(hole - format), format, survey->where, hole + 2);
+    const struct results_statement s = RESULTS_PREPARE(survey->queries, sql);
+
+    free(sql);
+    return s;
+}
+
+uint64_t survey_count(const struct survey *survey, const char *format)
+{
+    struct results_statement s = survey_statement(survey, format);
+    const int64_t n = results_statement_row(&s) ? sqlite3_column_int64(s.statement, 0) : 0;
+
+    results_statement_release(&s);
+    return (uint64_t)n;
+}
+
+struct survey_point *survey_next_point(const struct survey *survey, struct results_statement *s)
+{
+    while (results_statement_row(s)) {
+        const uint32_t index = survey_point_index(survey, sqlite3_column_int64(s->statement, 0));
+
+        if (index != SURVEY_NONE) {
+            return &survey->points[index];
+        }
+    }
+    results_statement_release(s);
+    return NULL;
+}
+
+enum survey_status survey_report_error(struct survey *survey)
+{
+    if (survey->queries->code == SQLITE_OK) {
+        return SURVEY_OK;
+    }
+    results_database_fail(&survey->database, survey->queries->code);
+    return SURVEY_OUTSIDE;
+}
+
+static bool has_lower_id(const void *a, const void *b, const void *context)
+{
+    (void)context;
+    return ((const struct survey_id *)a)->id < ((const struct survey_id *)b)->id;
+}
+
+void survey_index_points(struct survey *owner, struct survey *survey)
+{
+    survey->ids = SURVEY_NEW(owner, struct survey_id, (uint64_t)survey->n_points + 1);
+    for (uint32_t i = 0; i < survey->n_points; i++) {
+        survey->ids[i] = (struct survey_id){survey->points[i].id, i};
+    }
+    util_sort(survey->ids, survey->n_points, sizeof(*survey->ids), has_lower_id, NULL);
 }
 
 uint32_t survey_point_index(const struct survey *survey, int64_t id)
@@ -71,138 +116,83 @@ uint32_t survey_point_index(const struct survey *survey, int64_t id)
 
 // --- which sweep ---------------------------------------------------------------------------------
 
-static int take_sweep(struct survey *survey, int64_t id)
+#define ORIGIN_SQL(member) "json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin." member "')"
+
+static void take_sweep(struct survey *survey, int64_t id)
 {
-    struct results_statement s;
     char where[64];
 
     (void)snprintf(where, sizeof(where), "point.sweep_id = %" PRId64, id);
     survey->where = survey_copy(survey, where);
-    results_statement_init(
-        &s, survey->database.connection,
-        "SELECT name, about, sweep_key, definition, kind,"
-        " " RESULTS_SWEEP_IS_STRATIFIED_SQL ", " RESULTS_SWEEP_TUNING_SQL
-        ", " RESULTS_SWEEP_PARENT_SQL " IS NOT NULL,"
-        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.current_value'),"
-        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.fixed_value'),"
-        " " RESULTS_SWEEP_IS_STEPWISE_SQL ", resume_command,"
-        " selection, model,"
-        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL
-        ", '$.origin.accepts_duplicates'), source_digest,"
-        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.fixes[0]') IS NOT NULL,"
-        " json_extract(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.advised')"
-        " FROM sweep WHERE id = ?");
-    results_statement_i64(&s, id);
+    // clang-format off
+    struct results_statement s = RESULTS_PREPARE(survey->queries,
+        "SELECT name, about, sweep_key, kind = 'sweep', resume_command, selection, model,"
+        " source_digest, " RESULTS_SWEEP_IS_STRATIFIED_SQL ", " RESULTS_SWEEP_TUNING_SQL ","
+        " " RESULTS_SWEEP_IS_STEPWISE_SQL ", " RESULTS_SWEEP_PARENT_SQL " IS NOT NULL,"
+        " " ORIGIN_SQL("current_value") ", " ORIGIN_SQL("fixed_value") ","
+        " " ORIGIN_SQL("accepts_duplicates") ", " ORIGIN_SQL("fixes[0]") " IS NOT NULL,"
+        " " ORIGIN_SQL("advised") ", " ORIGIN_SQL("replaced_faults") ","
+        " " ORIGIN_SQL("history_runs") " FROM sweep WHERE id = ?", id);
+    // clang-format on
     if (results_statement_row(&s)) {
         survey->name = survey_column(survey, &s, 0);
         survey->about = survey_column(survey, &s, 1);
         survey->key = survey_column(survey, &s, 2);
-        survey->definition = survey_column(survey, &s, 3);
-        survey->is_sweep = strcmp(survey_column(survey, &s, 4), "sweep") == 0;
-        survey->is_stratified = sqlite3_column_int(s.statement, 5) != 0;
-        survey->tuning = (uint32_t)sqlite3_column_int64(s.statement, 6);
-        survey->is_sensitivity = sqlite3_column_int(s.statement, 7) != 0;
-        survey->current_value = survey_column(survey, &s, 8);
-        survey->fixed_value = survey_column(survey, &s, 9);
-        survey->is_stepwise = sqlite3_column_int(s.statement, 10) != 0;
-        survey->resume_command = survey_column(survey, &s, 11);
+        survey->is_sweep = sqlite3_column_int(s.statement, 3) != 0;
+        survey->resume_command = survey_column(survey, &s, 4);
         survey->is_interrupted = survey->resume_command[0] != '\0';
         survey->has_earlier_rule =
-            survey->is_sweep && sqlite3_column_int64(s.statement, 12) != RESULTS_SELECTION_VERSION;
-        survey->model = (uint32_t)sqlite3_column_int64(s.statement, 13);
+            survey->is_sweep && sqlite3_column_int64(s.statement, 5) != RESULTS_SELECTION_VERSION;
+        survey->model = (uint32_t)sqlite3_column_int64(s.statement, 6);
+        survey->source_digest = survey_column(survey, &s, 7);
+        survey->is_stratified = sqlite3_column_int(s.statement, 8) != 0;
+        survey->tuning = (uint32_t)sqlite3_column_int64(s.statement, 9);
+        survey->is_stepwise = sqlite3_column_int(s.statement, 10) != 0;
+        survey->is_sensitivity = sqlite3_column_int(s.statement, 11) != 0;
+        survey->current_value = survey_column(survey, &s, 12);
+        survey->fixed_value = survey_column(survey, &s, 13);
         survey->accepts_duplicates = sqlite3_column_int(s.statement, 14) != 0;
-        survey->source_digest = survey_column(survey, &s, 15);
-        survey->has_fixes = sqlite3_column_int(s.statement, 16) != 0;
-        survey->is_advised = sqlite3_column_int(s.statement, 17) != 0;
+        survey->has_fixes = sqlite3_column_int(s.statement, 15) != 0;
+        survey->is_advised = sqlite3_column_int(s.statement, 16) != 0;
         survey->adds_current = survey->tuning > 0 || survey->is_advised;
+        survey->changes_faults = sqlite3_column_type(s.statement, 17) != SQLITE_NULL;
+        survey->n_replaced_faults = (uint32_t)sqlite3_column_int(s.statement, 17);
+        survey->history_runs = (uint32_t)sqlite3_column_int64(s.statement, 18);
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
 // All single runs: named after their scenario when there is but one.
-static int take_single_runs(struct survey *survey)
+static void take_single_runs(struct survey *survey)
 {
-    struct results_statement s;
-    uint32_t n = 0;
+    struct results_statement s = RESULTS_PREPARE(
+        survey->queries,
+        "SELECT min(name) FROM sweep WHERE kind = 'run' GROUP BY kind HAVING count(*) = 1");
+    const bool is_one = results_statement_row(&s);
 
     survey->where = "point.sweep_id IN (SELECT id FROM sweep WHERE kind = 'run')";
-    survey->name = "single runs";
-    survey->about = "All single runs of this database.";
+    survey->name = is_one ? survey_column(survey, &s, 0) : "single runs";
+    survey->about = is_one ? "Single runs of this scenario." : "All single runs of this database.";
     survey->key = "";
-    survey->definition = "";
     survey->resume_command = "";
-    results_statement_init(&s, survey->database.connection,
-                           "SELECT name FROM sweep WHERE kind = 'run' ORDER BY id LIMIT 2");
-    while (results_statement_row(&s)) {
-        const char *name = survey_column(survey, &s, 0);
-
-        survey->name = n == 0 ? name : "single runs";
-        n++;
-    }
-    if (n == 1) {
-        survey->about = "Single runs of this scenario.";
-    }
-    return results_statement_release(&s);
-}
-
-static int find_mixed_sources(struct survey *survey)
-{
-    struct results_text sql = {0};
-    int64_t n = 0;
-
-    results_text_format(&sql,
-                        "SELECT count(DISTINCT source_digest) FROM run"
-                        " JOIN point ON point.id = point_id WHERE %s",
-                        survey->where);
-    int code = results_database_number(&survey->database, results_text_string(&sql), &n);
-
-    results_text_release(&sql);
-    survey->mixes_sources = n > 1;
-    return code;
-}
-
-static bool survey_choose(struct survey *survey, const char *sweep, bool one,
-                          enum survey_status *status)
-{
-    struct results_sweep_choice choice;
-    int code = results_sweep_choose(&survey->database, sweep, one, &choice);
-
-    *status = choice.found ? SURVEY_OK : SURVEY_USAGE;
-    if (code == SQLITE_OK && choice.found) {
-        code = !one && sweep == NULL && choice.single ? take_single_runs(survey)
-                                                      : take_sweep(survey, choice.sweep_id);
-        survey->n_left_out = choice.n_left;
-    }
-    if (code == SQLITE_OK && survey->where != NULL && !survey->is_sweep) {
-        code = find_mixed_sources(survey);
-    }
-    if (code != SQLITE_OK) {
-        results_database_fail(&survey->database, code);
-        *status = SURVEY_OUTSIDE;
-    }
-    return *status == SURVEY_OK;
+    results_statement_release(&s);
 }
 
 // --- opening -------------------------------------------------------------------------------------
 
-static enum survey_status survey_open(struct survey *survey, const char *path)
+static void begin_queries(struct survey *survey)
 {
-    enum results_reading reading;
-    int code;
-
-    memset(survey, 0, sizeof(*survey));
     sim_arena_init(&survey->arena, 0);
-    reading = results_database_open_reading(&survey->database, path);
-    if (reading != RESULTS_READING) {
-        return reading == RESULTS_READING_REFUSED ? SURVEY_USAGE : SURVEY_OUTSIDE;
+    survey->queries = SURVEY_NEW(survey, struct results_database, 1);
+    survey->queries->connection = survey->database.connection;
+}
+
+static void load(struct survey *survey)
+{
+    survey_load(survey);
+    if (survey->queries->code == SQLITE_OK) {
+        survey_split(survey);
     }
-    // One transaction: a sweep that goes on meanwhile does not show in half of the figures.
-    code = results_database_execute(&survey->database, "BEGIN");
-    if (code != SQLITE_OK) {
-        results_database_fail(&survey->database, code);
-        return SURVEY_OUTSIDE;
-    }
-    return SURVEY_OK;
 }
 
 int survey_read_alone(struct survey *survey, const struct results_database *database,
@@ -211,70 +201,95 @@ int survey_read_alone(struct survey *survey, const struct results_database *data
     *survey =
         (struct survey){.is_borrowed = true,
                         .database = {.connection = database->connection, .path = database->path}};
-    sim_arena_init(&survey->arena, 0);
-    int code = take_sweep(survey, sweep_id);
-
-    code = code == SQLITE_OK ? survey_load(survey) : code;
-    return code == SQLITE_OK ? survey_split(survey) : code;
+    begin_queries(survey);
+    take_sweep(survey, sweep_id);
+    load(survey);
+    return survey->queries->code;
 }
 
 // Reads the sensitivity sweeps, as far as they have runs. Unlike their parent, they are grids.
-static int read_sensitivities(struct survey *survey)
+static void read_sensitivities(struct survey *survey)
 {
-    struct results_statement s;
+    if (survey->tuning == 0) {
+        return;
+    }
+    struct results_statement s =
+        RESULTS_PREPARE(survey->queries,
+                        "SELECT id FROM sweep WHERE " RESULTS_SWEEP_PARENT_SQL " = ?"
+                        " AND NOT (" RESULTS_SWEEP_IS_STEPWISE_SQL ") AND EXISTS"
+                        " (SELECT 1 FROM point JOIN run ON point_id = point.id"
+                        "  WHERE sweep_id = sweep.id) ORDER BY name",
+                        survey->name);
 
     survey->sensitivities = SURVEY_NEW(survey, struct survey, SCENARIO_SWEEP_SENSITIVITIES_MAX);
-    results_statement_init(&s, survey->database.connection,
-                           "SELECT id FROM sweep WHERE " RESULTS_SWEEP_PARENT_SQL " = ?"
-                           " AND NOT (" RESULTS_SWEEP_IS_STEPWISE_SQL ") AND EXISTS"
-                           " (SELECT 1 FROM point JOIN run ON point_id = point.id"
-                           "  WHERE sweep_id = sweep.id) ORDER BY name");
-    results_statement_text(&s, survey->name);
     while (results_statement_row(&s)) {
-        s.code = survey->n_sensitivities == SCENARIO_SWEEP_SENSITIVITIES_MAX
-                     ? SQLITE_TOOBIG
-                     : survey_read_alone(&survey->sensitivities[survey->n_sensitivities++],
-                                         &survey->database, sqlite3_column_int64(s.statement, 0));
+        results_database_check(
+            survey->queries,
+            survey->n_sensitivities == SCENARIO_SWEEP_SENSITIVITIES_MAX
+                ? SQLITE_TOOBIG
+                : survey_read_alone(&survey->sensitivities[survey->n_sensitivities++],
+                                    &survey->database, sqlite3_column_int64(s.statement, 0)));
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
 int survey_read_open(struct survey *survey, const struct results_database *database,
                      int64_t sweep_id)
 {
-    int code = survey_read_alone(survey, database, sweep_id);
+    if (survey_read_alone(survey, database, sweep_id) == SQLITE_OK) {
+        read_sensitivities(survey);
+    }
+    return survey->queries->code;
+}
 
-    return code == SQLITE_OK && survey->tuning > 0 ? read_sensitivities(survey) : code;
+// Returns whether there is a sweep to read.
+static bool choose_sweep(struct survey *survey, const char *sweep, bool one)
+{
+    struct results_sweep_choice choice;
+
+    // One transaction: a sweep that goes on meanwhile does not show in half of the figures.
+    results_script(survey->queries, "BEGIN");
+    results_database_check(survey->queries,
+                           results_sweep_choose(&survey->database, sweep, one, &choice));
+    if (survey->queries->code != SQLITE_OK || !choice.found) {
+        return false;
+    }
+    if (!one && sweep == NULL && choice.single) {
+        take_single_runs(survey);
+    } else {
+        take_sweep(survey, choice.sweep_id);
+    }
+    survey->n_left_out = choice.n_left;
+    survey->mixes_sources =
+        !survey->is_sweep &&
+        survey_count(survey, "SELECT count(DISTINCT source_digest) FROM" SURVEY_RUNS_SQL) > 1;
+    return true;
 }
 
 static enum survey_status read_all(struct survey *survey, const char *path, const char *sweep,
                                    bool one)
 {
-    enum survey_status status = survey_open(survey, path);
-    int code;
+    *survey = (struct survey){0};
+    const enum results_reading reading = results_database_open_reading(&survey->database, path);
 
-    if (status != SURVEY_OK || !survey_choose(survey, sweep, one, &status)) {
-        return status;
+    begin_queries(survey);
+    if (reading != RESULTS_READING) {
+        return reading == RESULTS_READING_REFUSED ? SURVEY_USAGE : SURVEY_OUTSIDE;
     }
-    code = survey_load(survey);
-    if (code == SQLITE_OK) {
-        code = survey_split(survey);
+    const bool is_found = choose_sweep(survey, sweep, one);
+
+    if (is_found) {
+        load(survey);
+        read_sensitivities(survey);
     }
-    if (code == SQLITE_OK && survey->tuning > 0) {
-        code = read_sensitivities(survey);
-    }
-    if (code != SQLITE_OK) {
-        results_database_fail(&survey->database, code);
+    if (survey_report_error(survey) != SURVEY_OK) {
         return SURVEY_OUTSIDE;
     }
-    if (survey->n_runs == 0) {
+    if (is_found && survey->n_runs == 0) {
         results_text_format(&survey->database.message,
-                            "%s: '%s' has no runs yet; run the sweep "
-                            "first",
-                            path, survey->name);
-        return SURVEY_USAGE;
+                            "%s: '%s' has no runs yet; run the sweep first", path, survey->name);
     }
-    return SURVEY_OK;
+    return survey->n_runs > 0 ? SURVEY_OK : SURVEY_USAGE;
 }
 
 enum survey_status survey_read(struct survey *survey, const char *path, const char *sweep)

@@ -19,7 +19,6 @@
 #include "results/run/rules.h"
 #include "results/statistics/compare.h"
 #include "results/statistics/ratio.h"
-#include "results/statistics/warnings.h"
 #include "scenarios/loader/sweep/sweep.h"
 #include "sim/arena.h"
 #include "util/scale.h"
@@ -77,8 +76,14 @@ struct survey_setting { // a point's value on an axis, as stored
     bool is_error;                // `lint` reports that rule as an error
     bool is_current;              // the scenario has it, with the fixes
     bool can_stop_logging;        // it is a snapshot pause below 1 s, under the profile of Flink
-    const struct survey_with *with;
+    struct survey_with *with;
     uint32_t n_with;
+};
+
+struct survey_verdict {        // what an earlier rule has stored about a point
+    const char *name;          // NULL if it has stored none
+    const char *rule, *reason; // may be ""
+    bool is_recommended;
 };
 
 struct survey_point {
@@ -91,17 +96,16 @@ struct survey_point {
     const uint32_t *values;          // per axis an index into its values; SURVEY_NONE: none
     struct survey_setting *settings; // per axis
     uint32_t condition;              // index in the whole survey's `conditions`
-    const char *condition_label;     // as in table `point_origin`; NULL for a pooled point
-    const char *job_arguments;       // likewise; may be ""
+    const char *job_arguments;       // as in table `point_origin`; may be ""
     // It has the values that the scenario has under this condition, without and with the fixes.
     bool is_current, is_fixed;
     bool has_own_condition;
+    struct survey_verdict earlier; // if the survey `has_earlier_rule`
     bool is_excluded;              // by survey_select; it stays only to be compared with
     const struct results_observation *runs; // by seed
     // Of a pooled point: the points that it averages, in the order of their conditions.
     const struct survey_point *const *members;
     uint32_t n_members;
-    double busy_slots; // useful work per time of the fault-free run; 0 if no run finished
     double faultless_bytes, faultless_requests; // means; NAN if they were not measured
     uint32_t n_runs;
     uint32_t n_failover;      // runs with a failover
@@ -109,22 +113,20 @@ struct survey_point {
     uint32_t n_bugs;          // runs with findings that no policy explains
     struct results_outcomes outcomes;
     bool lacks_heap_model;                      // in any run; see survey_measures
-    const struct results_violation *violations; // most frequent first
+    struct results_violation *violations;       // most frequent first
     uint32_t n_violations;
     struct results_fault_counts faults;
-    const struct results_bound *bounds; // the statistical ones of its scenario, if it has runs
+    struct results_bound *bounds; // the statistical ones of its scenario, if it has runs
     uint32_t n_bounds;
     const struct hazard *flagged;  // a rule that rejects one of its settings or its heap, or NULL
     uint64_t heap_needed_bytes;    // the maximum of its runs; 0: not known
     uint64_t heap_estimated_bytes; // by the catalogue, whatever the seed; set with `flagged`
     uint64_t heap_stated_bytes;    // 0: none
-    bool has_source;               // its scenario describes one; set together with `flagged`
     bool pending;                  // not checked yet; see survey_flag_points
     bool unchecked;                // its scenario could not be restored to check the settings
     uint64_t total_failovers;      // in all runs
     uint32_t n_broken[SURVEY_BROKEN]; // planned runs without a result
     const char *command; // that makes its runs, without the seed; "" where it is not known
-    unsigned warnings;   // of its summaries: a set of enum results_warning
     struct results_spread all[SURVEY_METRICS];  // the mean is 0 if no run has the metric
     double causes[MODEL_CAUSE_COUNT];           // mean ns per run
     double phases[MODEL_PHASE_COUNT];           // mean ns per failover
@@ -190,11 +192,13 @@ struct survey_condition {   // one combination of values of the axes that are co
 struct survey {
     struct sim_arena arena; // owns everything below
     struct results_database database;
+    // All queries use this handle, which keeps their first error (results/database/query.h). The
+    // conditions and pools of a survey share it. Functions that return a SQLite code return that.
+    struct results_database *queries;
     const char *where; // SQL over `point`: which ones
     const char *name;  // of the sweep, or of what the single runs have in common
     const char *about;
-    const char *key;        // of the sweep; "" for single runs
-    const char *definition; // the sweep file; ""
+    const char *key; // of the sweep; "" for single runs
     bool is_sweep;
     bool is_stratified;
     // Bytes, requests and price are those of the fault-free runs. The work that a failure repeats
@@ -213,6 +217,7 @@ struct survey {
     bool mixes_sources;         // single runs have several digests
     bool changes_faults;        // as in struct scenario_sweep, like the next
     uint32_t n_replaced_faults;
+    uint32_t history_runs; // as `needed` in struct results_hits
     bool has_fixes;        // under its key `fixes`
     bool has_earlier_rule; // than RESULTS_SELECTION_VERSION
     bool is_advised;       // as in struct scenario_sweep, like the next two
@@ -238,12 +243,9 @@ struct survey {
     struct survey_condition *conditions;
     uint64_t n_runs;
     uint64_t n_failover_runs;
-    uint64_t n_findings;
     uint64_t n_bugs;
     struct results_outcomes outcomes;
     uint64_t n_broken[SURVEY_BROKEN];
-    uint64_t seeds_min;
-    uint64_t seeds_max;
     bool common_seeds;    // every point has the same seeds
     const char *versions; // "0.1.0"
     const char *builds;   // compilers and libraries
@@ -253,7 +255,6 @@ struct survey {
     // is a reference for the charts, and recommends nothing.
     uint32_t least_lost_work;
     uint32_t worst; // most lost work
-    enum survey_metric cost; // of bytes, requests and price the one in which the points differ most
     uint32_t n_crashes;
     struct survey_crash *crashes;
     uint32_t causes[MODEL_CAUSE_COUNT]; // those that occurred, most lost work first
@@ -307,16 +308,14 @@ enum survey_status survey_where(struct survey *survey, const char *text,
                                 struct scenario_where *where);
 // Makes a survey whose points are the means over all values of some conditions. `is_pooled` marks
 // their axes. A setting that lacks runs under one of those values is left out, so the result may
-// have no points. It borrows from `source`, and is to be released. Returns a SQLite code.
-int survey_pool(struct survey *pooled, const struct survey *source, const bool *is_pooled);
+// have no points. It borrows from `source`, and is to be released.
+void survey_pool(struct survey *pooled, const struct survey *source, const bool *is_pooled);
 // The same for the axes that a list such as "scenario,storage" names. `source->database.message`
 // has any error.
 enum survey_status survey_pool_named(struct survey *pooled, struct survey *source,
                                      const char *names);
 // The source of a pooled survey, and any other one itself.
 const struct survey *survey_unpooled(const struct survey *survey);
-// Whether a survey is pooled over this axis of its source.
-bool survey_pools_axis(const struct survey *pooled, const struct survey_axis *axis);
 // Whether all runs of a point measure a metric. If not, the database has NULL or 0 for it.
 bool survey_measures(const struct survey_point *point, const struct model_metric *metric);
 // Sets `is_interrupted` in a survey and its conditions.
@@ -344,9 +343,6 @@ void survey_describe(const struct survey_point *point, const struct results_styl
 // Describes a metric in the runs that `filter` selects (enum results_filter).
 struct results_spread survey_summarize(const struct survey_point *point, enum survey_metric metric,
                                        unsigned filter);
-
-// The number of replications that a point has ended, with or without a result.
-uint32_t survey_count_ended(const struct survey_point *point);
 
 // Whether runs are missing at random, as in a shard, so that the points have different seeds.
 bool survey_has_gaps(const struct survey *survey);
@@ -386,10 +382,9 @@ struct survey_totals {
 // Counts the runs of a sweep together with those of its sensitivity sweeps.
 struct survey_totals survey_count_runs(const struct survey *survey);
 
-// Loads a scenario that has only the `expect` of a point. It must be released in any case. Returns
-// a SQLite code.
-int survey_read_expectations(const struct survey *survey, const struct survey_point *point,
-                             struct scenario *scenario);
+// Loads a scenario that has only the `expect` of a point. It must be released in any case.
+void survey_read_expectations(const struct survey *survey, const struct survey_point *point,
+                              struct scenario *scenario);
 
 // The axis with this name, or the only one with this title or path; otherwise SURVEY_NONE.
 uint32_t survey_find_axis(const struct survey *survey, const char *name);

@@ -4,23 +4,22 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "results/database/parts.h"
 #include "results/survey/parts.h"
 #include "util/allocate.h"
 
-// Describes an axis as the sweep loader does. Returns false when out of memory.
-static bool restore_axis(struct survey *survey, uint32_t a, struct scenario_axis *restored)
+// Describes an axis as the sweep loader does.
+static void restore_axis(struct survey *survey, uint32_t a, struct scenario_axis *restored)
 {
     const struct survey_axis *axis = &survey->axes[a];
     struct scenario_axis_value *values =
-        SIM_ARENA_NEW(&survey->arena, struct scenario_axis_value, (uint64_t)axis->n_values + 1);
+        SURVEY_NEW(survey, struct scenario_axis_value, (uint64_t)axis->n_values + 1);
     *restored = (struct scenario_axis){.name = axis->name,
                                        .path = axis->path,
                                        .kind = axis->kind,
                                        .unit = axis->unit,
                                        .values = values,
                                        .n_values = axis->n_values};
-    for (uint32_t i = 0; values != NULL && i < survey->n_points; i++) {
+    for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
         if (point->values[a] != SURVEY_NONE) {
             values[point->values[a]] =
@@ -29,7 +28,6 @@ static bool restore_axis(struct survey *survey, uint32_t a, struct scenario_axis
                                              .number = point->settings[a].number};
         }
     }
-    return values != NULL;
 }
 
 static bool holds(const struct scenario_where *where, const struct survey *survey,
@@ -47,13 +45,11 @@ enum survey_status survey_where(struct survey *survey, const char *text,
                                 struct scenario_where *where)
 {
     struct scenario_axis *axes =
-        SIM_ARENA_NEW(&survey->arena, struct scenario_axis, (uint64_t)survey->n_axes + 1);
-    bool ok = axes != NULL;
-    for (uint32_t a = 0; ok && a < survey->n_axes; a++) {
-        ok = restore_axis(survey, a, &axes[a]);
+        SURVEY_NEW(survey, struct scenario_axis, (uint64_t)survey->n_axes + 1);
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        restore_axis(survey, a, &axes[a]);
     }
-    int status = ok ? scenario_where_parse_axes(where, axes, survey->n_axes, "--where", text)
-                    : SCENARIO_ENOMEM;
+    int status = scenario_where_parse_axes(where, axes, survey->n_axes, "--where", text);
     if (scenario_or_exit(status) != SCENARIO_OK) {
         return SURVEY_USAGE;
     }
@@ -63,17 +59,14 @@ enum survey_status survey_where(struct survey *survey, const char *text,
         is_selected[i] = holds(where, survey, &survey->points[i]);
         has_runs = has_runs || (is_selected[i] && survey->points[i].n_runs > 0);
     }
-    int code = has_runs ? survey_select(survey, is_selected) : SQLITE_OK;
-    free(is_selected);
-    if (code != SQLITE_OK) {
-        results_database_fail(&survey->database, code);
-        return SURVEY_OUTSIDE;
-    }
-    if (!has_runs) {
+    if (has_runs) {
+        survey_select(survey, is_selected);
+    } else {
         results_text_format(&survey->database.message,
                             "--where matches no point of '%s' that has runs; the view v_setting "
                             "lists the points",
                             survey->name);
     }
-    return has_runs ? SURVEY_OK : SURVEY_USAGE;
+    free(is_selected);
+    return has_runs ? survey_report_error(survey) : SURVEY_USAGE;
 }

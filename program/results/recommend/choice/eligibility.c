@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What keeps a point from being recommended, however little work it loses.
-#include <sqlite3.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -40,33 +39,32 @@ bool tradeoff_are_comparable(const struct survey *survey, const struct survey_po
 }
 
 // Checks one point with each value of an axis.
-static int flag_values(const struct survey *survey, uint32_t axis)
+static void flag_values(const struct survey *survey, uint32_t axis)
 {
     bool *is_checked = util_calloc((size_t)survey->axes[axis].n_values + 1, sizeof(*is_checked));
-    int code = SQLITE_OK;
-    for (uint32_t i = 0; code == SQLITE_OK && i < survey->n_points; i++) {
+    for (uint32_t i = 0; i < survey->n_points; i++) {
         const struct survey_point *point = &survey->points[i];
         const uint32_t value = point->values[axis];
         if (point->n_runs > 0 && value != SURVEY_NONE && !is_checked[value]) {
             is_checked[value] = true;
-            code = survey_flag_point(survey, point);
+            survey_flag_point(survey, point);
         }
     }
     free(is_checked);
-    return code;
 }
 
-int tradeoff_flag_current(const struct survey *survey)
+void tradeoff_flag_current(const struct survey *survey)
 {
     if (survey->fixed == SURVEY_NONE) {
-        return SQLITE_OK;
+        return;
     }
     const struct survey_point *fixed = &survey->points[survey->fixed];
-    int code = survey_flag_point(survey, fixed);
-    for (uint32_t a = 0; code == SQLITE_OK && a < survey->n_axes; a++) {
-        code = fixed->settings[a].flagged != NULL ? flag_values(survey, a) : SQLITE_OK;
+    survey_flag_point(survey, fixed);
+    for (uint32_t a = 0; a < survey->n_axes; a++) {
+        if (fixed->settings[a].flagged != NULL) {
+            flag_values(survey, a);
+        }
     }
-    return code;
 }
 
 // Whether a swept value of the axis has no known issue.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/recommend/choice/front.h"
 
-#include <sqlite3.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -72,16 +71,15 @@ static void list_candidates(struct front *front)
               front);
 }
 
-static int check_for_issues(struct tradeoff *t, uint32_t index)
+static void check_for_issues(struct tradeoff *t, uint32_t index)
 {
     struct survey_point *point = &t->survey->points[index];
-    int code = survey_flag_point(t->survey, point);
+    survey_flag_point(t->survey, point);
     t->rows[index].rule = tradeoff_rejecting_rule(t->survey, point);
     if (t->rows[index].rule != NULL) {
         t->rows[index].step = CHOICE_REJECTED;
         point->exclusion = find_exclusion(t, index);
     }
-    return code;
 }
 
 // --- comparisons ---------------------------------------------------------------------------------
@@ -142,19 +140,18 @@ static bool is_near(const struct survey *survey, uint32_t point, const uint32_t 
 
 // In the order of the candidates, only the latest member can dominate the next one. Checking a
 // point is slow, so that waits until it is about to join.
-static int find_members(struct front *front, struct tradeoff *t)
+static void find_members(struct front *front, struct tradeoff *t)
 {
     const struct survey_point *latest = NULL;
-    int code = SQLITE_OK;
     front->n_members = 0;
-    for (uint32_t i = 0; code == SQLITE_OK && i < front->n_candidates; i++) {
+    for (uint32_t i = 0; i < front->n_candidates; i++) {
         const uint32_t index = front->candidates[i];
         struct survey_point *point = &front->survey->points[index];
         if (latest != NULL && dominates(latest, point, front->io)) {
             continue;
         }
         if (point->pending) {
-            code = check_for_issues(t, index);
+            check_for_issues(t, index);
             if (point->exclusion != NULL) {
                 continue;
             }
@@ -163,7 +160,6 @@ static int find_members(struct front *front, struct tradeoff *t)
         front->members[front->n_members++] = index;
         latest = point;
     }
-    return code;
 }
 
 static void mark_near(const struct front *front)
@@ -177,31 +173,29 @@ static void mark_near(const struct front *front)
     }
 }
 
-static int mark_condition(struct tradeoff *t)
+static void mark_condition(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
     const size_t room = (size_t)survey->n_points + 1;
     struct front front = {.survey = survey,
                           .candidates = util_calloc(room, sizeof(*front.candidates)),
                           .members = util_calloc(room, sizeof(*front.members))};
-    int code = SQLITE_OK;
     for (uint32_t i = 0; i < survey->n_points; i++) {
         struct survey_point *point = &survey->points[i];
         point->exclusion = find_exclusion(t, i);
         memset(point->front, 0, sizeof(point->front));
         point->is_near_front = false;
     }
-    for (size_t m = 0; code == SQLITE_OK && m < sizeof(io_metrics) / sizeof(*io_metrics); m++) {
+    for (size_t m = 0; m < sizeof(io_metrics) / sizeof(*io_metrics); m++) {
         front.io = io_metrics[m];
         list_candidates(&front);
-        code = find_members(&front, t);
+        find_members(&front, t);
     }
     // The checks may have excluded further points.
     list_candidates(&front);
     mark_near(&front);
     free(front.candidates);
     free(front.members);
-    return code;
 }
 
 static void copy_to_whole(const struct survey *whole, const struct survey_condition *condition)
@@ -215,12 +209,10 @@ static void copy_to_whole(const struct survey *whole, const struct survey_condit
     }
 }
 
-int front_mark(struct study *study)
+void front_mark(struct study *study)
 {
-    int code = SQLITE_OK;
-    for (uint32_t c = 0; code == SQLITE_OK && c < study->survey->n_conditions; c++) {
-        code = mark_condition(&study->tradeoffs[c]);
+    for (uint32_t c = 0; c < study->survey->n_conditions; c++) {
+        mark_condition(&study->tradeoffs[c]);
         copy_to_whole(study->survey, &study->survey->conditions[c]);
     }
-    return code;
 }

@@ -8,7 +8,7 @@
 
 // Sets `front`, `is_near_front` and `exclusion` in the points of a decided study, both in the whole
 // survey and in those of its conditions. Pending points on a front are checked for known
-// issues, which can change their rows. Returns a SQLite code.
-int front_mark(struct study *study);
+// issues, which can change their rows.
+void front_mark(struct study *study);
 
 #endif

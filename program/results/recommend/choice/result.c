@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/recommend/choice/result.h"
 
-#include <sqlite3.h>
 #include <stdlib.h>
 
+#include "results/database/query.h"
 #include "results/recommend/stored/findings.h"
 #include "util/allocate.h"
 
@@ -39,43 +39,40 @@ static struct results_tally tally_point(const struct survey_point *point)
     return tally;
 }
 
-static int judge_point(struct study *study, const struct survey_point *point,
-                       struct results_judgement *judgement)
+static void judge_point(struct study *study, const struct survey_point *point,
+                        struct results_judgement *judgement)
 {
     struct results_findings findings;
     struct scenario expected = {0};
-    int code =
-        sweep_findings_read(&findings, study->survey, point->stored_label, &study->is_judged);
 
-    if (code == SQLITE_OK && study->is_judged) {
-        code = survey_read_expectations(study->survey, point, &expected);
-    }
-    if (code == SQLITE_OK && study->is_judged) {
+    study->is_judged = sweep_findings_read(&findings, study->survey, point->stored_label);
+    if (study->is_judged) {
         struct results_tally tally = tally_point(point);
         char *occasion = util_format("with %s", point->label);
 
+        survey_read_expectations(study->survey, point, &expected);
         tally.occasion = occasion;
-        results_judge(&expected, &findings, &tally, 1, judgement);
+        if (study->survey->queries->code == SQLITE_OK) {
+            results_judge(&expected, &findings, &tally, 1, judgement);
+        }
         free(occasion);
     }
     scenario_release(&expected);
     results_findings_release(&findings);
-    return code;
 }
 
 // One row that fails settles the verdict, and a screen has no room for the reasons of all. But
 // every condition's best row is judged, because it is recommended only if it does not fail.
-static int judge_condition(struct study *study, uint32_t condition)
+static void judge_condition(struct study *study, uint32_t condition)
 {
     struct tradeoff *t = &study->tradeoffs[condition];
-    int code = SQLITE_OK;
 
-    for (uint32_t i = 0; code == SQLITE_OK && study->is_judged && i < t->survey->n_points; i++) {
+    for (uint32_t i = 0; study->is_judged && i < t->survey->n_points; i++) {
         const bool is_settled = study->result.reasons.size > 0;
         struct results_judgement judgement = {0};
 
         if (study_judges(study, condition, i) && (!is_settled || i == t->best)) {
-            code = judge_point(study, &t->survey->points[i], &judgement);
+            judge_point(study, &t->survey->points[i], &judgement);
         }
         if (i == t->best && judgement.reasons.size > 0) {
             t->fails_sweep = true;
@@ -87,43 +84,39 @@ static int judge_condition(struct study *study, uint32_t condition)
         }
         results_judgement_release(&judgement);
     }
-    return code;
 }
 
-static int judge_sweep(struct study *study)
+static void judge_sweep(struct study *study)
 {
     const struct survey *survey = study->survey;
-    int code = SQLITE_OK;
 
     results_judgement_release(&study->result);
     study->is_judged = survey->is_sweep && !survey->is_sensitivity && !survey->has_earlier_rule &&
                        study->objective == NULL;
     if (!study->is_judged) {
-        return SQLITE_OK;
+        return;
     }
     if (study_is_incomplete(study)) {
         results_text_add(&study->result.doubts, "runs are missing\n");
-        return SQLITE_OK;
+        return;
     }
     // The advice has runs of its own, which only the sweep's command can make.
     study->is_judged = !study_can_be_advised(study) || has_advice(study, study->shown);
     if (has_advice(study, study->shown)) {
         results_judgement_add(&study->result, &study->advice.judgement);
     }
-    for (uint32_t c = 0; code == SQLITE_OK && c < survey->n_conditions; c++) {
-        code = judge_condition(study, c);
+    for (uint32_t c = 0; c < survey->n_conditions; c++) {
+        judge_condition(study, c);
     }
-    return code;
 }
 
 int study_judge(struct study *study)
 {
-    const int code = judge_sweep(study);
-
+    judge_sweep(study);
     // A selection says nothing of the whole sweep, but recommends no failing row either.
     if (study->survey->is_selection) {
         results_judgement_release(&study->result);
         study->is_judged = false;
     }
-    return code;
+    return study->survey->queries->code;
 }

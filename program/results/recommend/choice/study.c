@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "results/recommend/choice/study.h"
 
-#include <sqlite3.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "results/database/query.h"
 #include "results/recommend/choice/front.h"
 #include "util/allocate.h"
 
@@ -66,26 +64,24 @@ static void begin(struct study *study, const struct survey *survey)
 // --- each condition ------------------------------------------------------------------------------
 
 // The stored row is shown as the choice of its time. It recommends nothing today.
-static int read_earlier_choice(struct tradeoff *t)
+static void adopt_earlier_choice(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
-    struct results_statement s;
 
-    results_statement_init(&s, survey->database.connection,
-                           "SELECT point_id FROM point_role JOIN point ON point.id = point_id"
-                           " JOIN sweep ON sweep.id = sweep_id WHERE sweep_key = ?"
-                           " AND (is_recommended OR verdict = 'best') ORDER BY is_recommended");
-    results_statement_text(&s, survey->key);
-    while (!survey->is_selection && results_statement_row(&s)) {
-        const uint32_t index = survey_point_index(survey, sqlite3_column_int64(s.statement, 0));
+    for (uint32_t i = 0; !survey->is_selection && i < survey->n_points; i++) {
+        const struct survey_verdict *verdict = &survey->points[i].earlier;
+        const bool is_best =
+            verdict->name != NULL && strcmp(verdict->name, "best") == 0 &&
+            (t->best == SURVEY_NONE || !survey->points[t->best].earlier.is_recommended);
 
-        t->best = index != SURVEY_NONE && survey->points[index].n_runs > 0 ? index : t->best;
+        if (survey->points[i].n_runs > 0 && (verdict->is_recommended || is_best)) {
+            t->best = i;
+        }
     }
     if (t->best != SURVEY_NONE) {
         t->rows[t->best].step = CHOICE_CHOSEN;
     }
     t->gap = TRADEOFF_EARLIER_RULE;
-    return results_statement_release(&s);
 }
 
 static void adopt_objective(struct study *study, uint32_t c)
@@ -103,21 +99,21 @@ static void adopt_objective(struct study *study, uint32_t c)
     t->gap = tradeoff_is_incomplete(study->survey) ? TRADEOFF_INCOMPLETE : TRADEOFF_NO_GAP;
 }
 
-static int decide_condition(struct study *study, uint32_t c)
+static void decide_condition(struct study *study, uint32_t c)
 {
     struct tradeoff *t = &study->tradeoffs[c];
-    int code = SQLITE_OK;
 
     if (study->objective != NULL) {
         adopt_objective(study, c);
     } else if (study->survey->has_earlier_rule) {
-        code = read_earlier_choice(t);
+        adopt_earlier_choice(t);
     } else if (study->has_choice) {
-        return tradeoff_decide(t);
+        tradeoff_decide(t);
+        return;
     } else {
         t->gap = tradeoff_is_incomplete(t->survey) ? TRADEOFF_INCOMPLETE : TRADEOFF_NO_SETTINGS;
     }
-    return code == SQLITE_OK ? tradeoff_conclude(t) : code;
+    tradeoff_conclude(t);
 }
 
 // --- all conditions ------------------------------------------------------------------------------
@@ -152,7 +148,7 @@ static bool all_agree(const struct study *study)
 
 // One configuration may have to serve all conditions. It is chosen by the same rule, with a cell
 // for each condition.
-static int find_common(struct study *study)
+static void find_common(struct study *study)
 {
     // Pooling in two steps would hide the single conditions from the rule.
     const struct survey *survey = survey_unpooled(study->survey);
@@ -162,16 +158,15 @@ static int find_common(struct study *study)
         is_pooled[a] = survey->axes[a].is_condition;
     }
     struct survey *pooled = study->pooled = util_calloc(1, sizeof(*pooled));
-    int code = survey_pool(pooled, survey, is_pooled);
 
-    if (code == SQLITE_OK && pooled->n_points > 0) {
+    survey_pool(pooled, survey, is_pooled);
+    if (pooled->n_points > 0) {
         struct tradeoff t = undecided(pooled, util_calloc(pooled->n_points, sizeof(*t.rows)));
 
-        code = tradeoff_decide(&t);
+        tradeoff_decide(&t);
         study->common = t.recommended;
         free(t.rows);
     }
-    return code;
 }
 
 bool study_can_be_advised(const struct study *study)
@@ -207,26 +202,26 @@ void study_adopt(struct study *study, struct sweep_advice *advice)
 int study_decide(struct study *study, const struct survey *survey,
                  const struct study_objective *objective)
 {
-    int code = SQLITE_OK;
 
     begin(study, survey);
     study->objective = objective;
-    for (uint32_t c = 0; code == SQLITE_OK && c < survey->n_conditions; c++) {
-        code = study_has_runs(study, c) ? decide_condition(study, c) : code;
+    for (uint32_t c = 0; c < survey->n_conditions; c++) {
+        if (study_has_runs(study, c)) {
+            decide_condition(study, c);
+        }
     }
-    code = code == SQLITE_OK ? front_mark(study) : code;
+    front_mark(study);
     study->agrees = all_agree(study);
-    if (code == SQLITE_OK && !study->agrees && !survey->has_earlier_rule &&
-        !survey_has_gaps(survey)) {
-        code = find_common(study);
+    if (!study->agrees && !survey->has_earlier_rule && !survey_has_gaps(survey)) {
+        find_common(study);
     }
-    if (code == SQLITE_OK && study_can_be_advised(study)) {
+    if (study_can_be_advised(study)) {
         struct sweep_advice advice = {0};
 
-        code = sweep_advice_read(&advice, survey);
+        sweep_advice_read(&advice, survey);
         study_adopt(study, &advice);
     }
-    return code;
+    return survey->queries->code;
 }
 
 void study_release(struct study *study)
@@ -256,6 +251,15 @@ struct tradeoff_row study_row(const struct study *study, uint32_t point)
     const struct tradeoff *t = &study->tradeoffs[own->condition];
 
     return t->rows[survey_point_index(t->survey, own->id)];
+}
+
+const struct survey_verdict *study_earlier_verdict(const struct study *study, uint32_t point)
+{
+    const struct survey_verdict *verdict = &study->survey->points[point].earlier;
+
+    return verdict->name != NULL && !study->survey->is_selection && study->objective == NULL
+               ? verdict
+               : NULL;
 }
 
 bool study_recommends(const struct study *study, uint32_t point)

@@ -53,6 +53,8 @@ bool study_departs_from_rows(const struct study *study);
 
 // The row of a point of the whole survey.
 struct tradeoff_row study_row(const struct study *study, uint32_t point);
+// What an earlier rule has stored about such a point; NULL unless that rule has decided the study.
+const struct survey_verdict *study_earlier_verdict(const struct study *study, uint32_t point);
 // Whether such a point is the recommended one of its condition.
 bool study_recommends(const struct study *study, uint32_t point);
 // The survey in which a condition's points are compared with the current values. Without a

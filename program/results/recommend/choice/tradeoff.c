@@ -202,14 +202,14 @@ int tradeoff_choose(const struct survey *survey, uint32_t current, const double 
                     struct tradeoff_row *rows, uint32_t *best)
 {
     struct table table = {.survey = survey, .costs = costs, .current = CHOICE_NONE};
-    int code = tradeoff_flag_current(survey);
 
+    tradeoff_flag_current(survey);
     current = current != SURVEY_NONE && survey->points[current].n_runs > 0 ? current : SURVEY_NONE;
     make_table(&table, current);
     uint32_t chosen = choose_row(&table, rows);
 
-    while (code == SQLITE_OK && find_unchecked(&table) != NULL) {
-        code = survey_flag_point(survey, find_unchecked(&table));
+    while (find_unchecked(&table) != NULL) {
+        survey_flag_point(survey, find_unchecked(&table));
         chosen = choose_row(&table, rows);
     }
     for (uint32_t i = 0; i < table.n_rows; i++) {
@@ -221,7 +221,7 @@ int tradeoff_choose(const struct survey *survey, uint32_t current, const double 
     free(table.points);
     free(table.rows);
     free(table.cells);
-    return code;
+    return survey->queries->code;
 }
 
 // --- the cost ------------------------------------------------------------------------------------
@@ -288,13 +288,12 @@ static double *list_costs(const struct tradeoff *t, uint32_t axis)
     return costs;
 }
 
-static int choose_along(struct tradeoff *t, uint32_t axis, uint32_t current)
+static void choose_along(struct tradeoff *t, uint32_t axis, uint32_t current)
 {
     double *costs = list_costs(t, axis);
-    int code = tradeoff_choose(t->survey, current, costs, t->rows, &t->best);
 
+    tradeoff_choose(t->survey, current, costs, t->rows, &t->best);
     free(costs);
-    return code;
 }
 
 int tradeoff_follow_steps(struct tradeoff *t, uint32_t n_steps)
@@ -302,7 +301,6 @@ int tradeoff_follow_steps(struct tradeoff *t, uint32_t n_steps)
     const struct survey *survey = t->survey;
     uint32_t center = survey->fixed;
     uint32_t last = SURVEY_NONE;
-    int code = SQLITE_OK;
 
     for (uint32_t axis = 0; axis < survey->n_axes; axis++) {
         last = results_axis_is_tuned_last(survey->axes[axis].path) ? axis : last;
@@ -312,12 +310,12 @@ int tradeoff_follow_steps(struct tradeoff *t, uint32_t n_steps)
         const uint32_t axis = results_step_axis(step, survey->n_axes, last);
 
         t->centers[axis] = center;
-        if (code == SQLITE_OK && center != SURVEY_NONE && tradeoff_is_varied(&survey->axes[axis])) {
-            code = choose_along(t, axis, center);
+        if (center != SURVEY_NONE && tradeoff_is_varied(&survey->axes[axis])) {
+            choose_along(t, axis, center);
             center = t->best != SURVEY_NONE ? t->best : center;
         }
     }
-    return code;
+    return survey->queries->code;
 }
 
 // Whether a point has every value in which another differs from the survey's `fixed` point.
@@ -365,13 +363,18 @@ bool tradeoff_is_incomplete(const struct survey *survey)
            survey_has_gaps(survey);
 }
 
+// The point that stands for a condition apart from any choice.
+static uint32_t own_point(const struct survey *survey)
+{
+    return survey->fixed != SURVEY_NONE ? survey->fixed : survey->least_lost_work;
+}
+
 // A slower row meets more failures, so the choice must not select the row that is counted.
 const struct survey_point *tradeoff_sampled_point(const struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
-    const bool has_fixed = survey->fixed != SURVEY_NONE && survey->points[survey->fixed].n_runs > 0;
 
-    return part_of(&survey->points[has_fixed ? survey->fixed : survey->least_lost_work], 0);
+    return part_of(&survey->points[own_point(survey)], 0);
 }
 
 static enum tradeoff_gap check_runs(const struct tradeoff *t)
@@ -387,19 +390,15 @@ static enum tradeoff_gap check_runs(const struct tradeoff *t)
                                                                      : TRADEOFF_NO_FAILURE;
 }
 
-int tradeoff_conclude(struct tradeoff *t)
+void tradeoff_conclude(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
-    const bool has_fixed = survey->fixed != SURVEY_NONE && survey->points[survey->fixed].n_runs > 0;
 
-    t->center = t->best != SURVEY_NONE ? t->best
-                : has_fixed            ? survey->fixed
-                                       : survey->least_lost_work;
+    t->center = t->best != SURVEY_NONE ? t->best : own_point(survey);
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         t->centers[a] = t->centers[a] != SURVEY_NONE ? t->centers[a] : t->center;
     }
-    int code = survey_read_setup(survey, &survey->points[t->center], &t->setup);
-
+    survey_read_setup(survey, &survey->points[t->center], &t->setup);
     if (t->gap == TRADEOFF_NO_GAP) {
         t->gap = t->best == SURVEY_NONE       ? TRADEOFF_ALL_DROPPED
                  : t->setup.moment[0] != '\0' ? TRADEOFF_ONE_MOMENT
@@ -409,29 +408,29 @@ int tradeoff_conclude(struct tradeoff *t)
     t->status = t->recommended == SURVEY_NONE       ? TRADEOFF_NONE
                 : t->recommended == survey->current ? TRADEOFF_KEEP
                                                     : TRADEOFF_CHANGE;
-    return code;
 }
 
-int tradeoff_decide(struct tradeoff *t)
+void tradeoff_decide(struct tradeoff *t)
 {
     const struct survey *survey = t->survey;
-    const bool has_steps = survey->is_stepwise && survey->fixed != SURVEY_NONE;
-    int code = has_steps ? tradeoff_follow_steps(t, survey->n_axes)
-                         : choose_along(t, SURVEY_NONE, survey->fixed);
 
+    if (survey->is_stepwise && survey->fixed != SURVEY_NONE) {
+        tradeoff_follow_steps(t, survey->n_axes);
+    } else {
+        choose_along(t, SURVEY_NONE, survey->fixed);
+    }
     t->gap = check_runs(t);
     // Such runs compare nothing. What a rule says of a value still holds.
     for (uint32_t i = 0; t->gap != TRADEOFF_NO_GAP && i < survey->n_points; i++) {
         t->rows[i].step = t->rows[i].rule != NULL ? CHOICE_REJECTED : CHOICE_NOT_COMPARED;
         t->best = SURVEY_NONE;
     }
-    code = code == SQLITE_OK ? tradeoff_conclude(t) : code;
+    tradeoff_conclude(t);
     // The best of the listed values can be worse than the current one.
     if (survey->fixed == SURVEY_NONE) {
         t->recommended = SURVEY_NONE;
         t->status = TRADEOFF_NONE;
     }
-    return code;
 }
 
 bool tradeoff_is_in_grid(const struct survey *survey, uint32_t point)

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The choice among the points of one condition of a sweep. Each point is a row for choose.h, and
-// its cost trades lost work against I/O. study.h puts the conditions together.
+// its cost trades lost work against I/O. study.h puts the conditions together. Errors of the
+// database stay in the `queries` of the survey.
 #ifndef RECOUP_RESULTS_RECOMMEND_CHOICE_TRADEOFF_H
 #define RECOUP_RESULTS_RECOMMEND_CHOICE_TRADEOFF_H
 
@@ -42,11 +43,10 @@ struct tradeoff {
     struct survey_setup setup;         // of `center`
 };
 
-// Chooses the point of a condition that has runs. The caller has set `survey` and `rows`. Returns a
-// SQLite code.
-int tradeoff_decide(struct tradeoff *tradeoff);
-// Completes a trade-off whose `best` and `gap` the caller has set. Returns a SQLite code.
-int tradeoff_conclude(struct tradeoff *tradeoff);
+// Chooses the point of a condition that has runs. The caller has set `survey` and `rows`.
+void tradeoff_decide(struct tradeoff *tradeoff);
+// Completes a trade-off whose `best` and `gap` the caller has set.
+void tradeoff_conclude(struct tradeoff *tradeoff);
 // Makes the first choices of a stepwise sweep with the points that have runs, and sets only `rows`,
 // `centers` and `best`. It has a step for each axis. Returns a SQLite code.
 int tradeoff_follow_steps(struct tradeoff *tradeoff, uint32_t n_steps);
@@ -98,9 +98,8 @@ bool tradeoff_is_set(const struct survey *survey, const struct survey_point *poi
 // Whether two points have the same values on all given axes.
 bool tradeoff_are_comparable(const struct survey *survey, const struct survey_point *a,
                              const struct survey_point *b);
-// Checks those points of a large sweep on which the next function depends for all others. Returns
-// a SQLite code.
-int tradeoff_flag_current(const struct survey *survey);
+// Checks those points of a large sweep on which the next function depends for all others.
+void tradeoff_flag_current(const struct survey *survey);
 // The rule that rejects a value of the point, or its need for heap; or NULL.
 const struct hazard *tradeoff_rejecting_rule(const struct survey *survey,
                                              const struct survey_point *point);

@@ -32,15 +32,14 @@ static void write_screen(const struct document *screen, struct results_json *jso
 
 int sweep_advice_store(const struct sweep_advice *advice, const struct survey *survey)
 {
-    struct results_statement s;
     struct results_text content = {0};
     struct results_json json;
 
     if (advice == NULL) {
-        results_statement_init(&s, survey->database.connection,
-                               "DELETE FROM sweep_advice WHERE sweep_key = ? AND kind = 'answer'");
-        RESULTS_EXECUTE(&s, survey->key);
-        return results_statement_release(&s);
+        RESULTS_QUERY(survey->queries,
+                      "DELETE FROM sweep_advice WHERE sweep_key = ? AND kind = 'answer'",
+                      survey->key);
+        return survey->queries->code;
     }
     struct results_text members = {0};
 
@@ -53,13 +52,13 @@ int sweep_advice_store(const struct sweep_advice *advice, const struct survey *s
     results_judgement_json(&advice->judgement, &json);
     write_screen(&advice->screen, &json);
     results_json_end(&json);
-    results_statement_init(&s, survey->database.connection,
-                           "INSERT OR REPLACE INTO sweep_advice"
-                           " VALUES(?, '', 'answer', json_set(?, '$.members', json(?)))");
-    RESULTS_EXECUTE(&s, survey->key, results_text_string(&content), results_text_string(&members));
+    RESULTS_QUERY(survey->queries,
+                  "INSERT OR REPLACE INTO sweep_advice"
+                  " VALUES(?, '', 'answer', json_set(?, '$.members', json(?)))",
+                  survey->key, results_text_string(&content), results_text_string(&members));
     results_text_release(&members);
     results_text_release(&content);
-    return results_statement_release(&s);
+    return survey->queries->code;
 }
 
 // A database can come from anywhere, so its text must not control a terminal.
@@ -110,58 +109,51 @@ static bool read_block(struct document *screen, sqlite3_stmt *row)
     return true;
 }
 
-static int read_screen(struct document *screen, const struct survey *survey)
+static void read_screen(struct document *screen, const struct survey *survey)
 {
-    struct results_statement s;
 
-    results_statement_init(&s, survey->database.connection,
-                           ANSWER_SQL
-                           " SELECT json_extract(value, '$.kind'),"
-                           " json_extract(value, '$.from'), json_extract(value, '$.to'),"
-                           " json_extract(value, '$.label'), json_extract(value, '$.text')"
-                           " FROM answer, json_each(content, '$.screen') ORDER BY key");
-    RESULTS_BIND(&s, survey->key, survey->n_runs);
+    struct results_statement s =
+        RESULTS_PREPARE(survey->queries,
+                        ANSWER_SQL " SELECT json_extract(value, '$.kind'),"
+                                   " json_extract(value, '$.from'), json_extract(value, '$.to'),"
+                                   " json_extract(value, '$.label'), json_extract(value, '$.text')"
+                                   " FROM answer, json_each(content, '$.screen') ORDER BY key",
+                        survey->key, survey->n_runs);
     while (results_statement_row(&s)) {
-        s.code = read_block(screen, s.statement) ? s.code : SQLITE_CORRUPT;
+        results_database_check(survey->queries,
+                               read_block(screen, s.statement) ? SQLITE_OK : SQLITE_CORRUPT);
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
-static int read_lines(struct results_text *lines, const struct survey *survey, const char *path)
+static void read_lines(struct results_text *lines, const struct survey *survey, const char *path)
 {
-    struct results_statement s;
 
-    results_statement_init(&s, survey->database.connection,
-                           ANSWER_SQL " SELECT value FROM answer, json_each(content, ?)"
-                                      " ORDER BY key");
-    RESULTS_BIND(&s, survey->key, survey->n_runs, path);
+    struct results_statement s =
+        RESULTS_PREPARE(survey->queries,
+                        ANSWER_SQL " SELECT value FROM answer, json_each(content, ?)"
+                                   " ORDER BY key",
+                        survey->key, survey->n_runs, path);
     while (results_statement_row(&s)) {
         sweep_add_stored_lines(lines, results_column_text(s.statement, 0));
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
 }
 
-static int read_judgement(struct results_judgement *judgement, const struct survey *survey)
+void sweep_advice_read(struct sweep_advice *advice, const struct survey *survey)
 {
-    int code = read_lines(&judgement->reasons, survey, "$.reasons");
-
-    code = code == SQLITE_OK ? read_lines(&judgement->doubts, survey, "$.doubts") : code;
-    return code == SQLITE_OK ? read_lines(&judgement->warnings, survey, "$.risks") : code;
-}
-
-int sweep_advice_read(struct sweep_advice *advice, const struct survey *survey)
-{
-    struct results_statement s;
-    int code = read_screen(&advice->screen, survey);
-
-    code = code == SQLITE_OK ? read_judgement(&advice->judgement, survey) : code;
-    results_statement_init(&s, survey->database.connection,
-                           ANSWER_SQL " SELECT json_extract(content, '$.status'),"
-                                      " json_extract(content, '$.point'),"
-                                      " json_extract(content, '$.leading'),"
-                                      " json_extract(content, '$.members') FROM answer"
-                                      " WHERE json_type(content, '$.members') = 'object'");
-    RESULTS_BIND(&s, survey->key, survey->n_runs);
+    read_screen(&advice->screen, survey);
+    read_lines(&advice->judgement.reasons, survey, "$.reasons");
+    read_lines(&advice->judgement.doubts, survey, "$.doubts");
+    read_lines(&advice->judgement.warnings, survey, "$.risks");
+    struct results_statement s =
+        RESULTS_PREPARE(survey->queries,
+                        ANSWER_SQL " SELECT json_extract(content, '$.status'),"
+                                   " json_extract(content, '$.point'),"
+                                   " json_extract(content, '$.leading'),"
+                                   " json_extract(content, '$.members') FROM answer"
+                                   " WHERE json_type(content, '$.members') = 'object'",
+                        survey->key, survey->n_runs);
     if (advice->screen.n_blocks > 0 && results_statement_row(&s)) {
         const uint64_t n_leading = (uint64_t)sqlite3_column_int64(s.statement, 2);
 
@@ -177,9 +169,7 @@ int sweep_advice_read(struct sweep_advice *advice, const struct survey *survey)
             n_leading < advice->screen.n_blocks ? (uint32_t)n_leading : advice->screen.n_blocks;
         results_text_add(&advice->json, results_column_text(s.statement, 3));
     }
-    const int released = results_statement_release(&s);
-
-    return code != SQLITE_OK ? code : released;
+    results_statement_release(&s);
 }
 
 void sweep_advice_release(struct sweep_advice *advice)

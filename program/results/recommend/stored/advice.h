@@ -24,9 +24,8 @@ struct sweep_advice { // starts zeroed
 const char *tradeoff_status_name(enum tradeoff_status status);
 // Replaces the advice of a sweep. NULL removes it. Returns a SQLite code.
 int sweep_advice_store(const struct sweep_advice *advice, const struct survey *survey);
-// Reads it. It stays zeroed unless it was given for the very runs of the survey. Returns a SQLite
-// code.
-int sweep_advice_read(struct sweep_advice *advice, const struct survey *survey);
+// Reads it. It stays zeroed unless it was given for the very runs of the survey.
+void sweep_advice_read(struct sweep_advice *advice, const struct survey *survey);
 // Appends stored lines, which can come from anywhere, so that they cannot control a terminal.
 void sweep_add_stored_lines(struct results_text *lines, const char *stored);
 // Frees it. Accepts a zeroed one.

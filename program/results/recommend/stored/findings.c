@@ -42,38 +42,37 @@ static uint64_t causes_named(const char *names)
 int sweep_findings_store(struct results_findings *findings, const struct survey *survey,
                          const char *label)
 {
-    struct results_statement s;
     struct results_text accepted = {0};
 
     name_causes(findings->accepted_causes, &accepted);
-    results_statement_init(&s, survey->database.connection,
-                           "INSERT OR REPLACE INTO sweep_advice VALUES(?, ?, 'findings',"
-                           " json_object('damage', ?, 'risks', ?, 'obstacle', ?, 'gap', ?,"
-                           " 'accepted', ?, 'assumed_heap_bytes', ?))");
-    RESULTS_EXECUTE(&s, survey->key, label, results_text_string(&findings->damage),
-                    results_text_string(&findings->risks), results_text_string(&findings->obstacle),
-                    results_text_string(&findings->gap), results_text_string(&accepted),
-                    findings->assumed_heap_bytes);
+    RESULTS_QUERY(survey->queries,
+                  "INSERT OR REPLACE INTO sweep_advice VALUES(?, ?, 'findings',"
+                  " json_object('damage', ?, 'risks', ?, 'obstacle', ?, 'gap', ?,"
+                  " 'accepted', ?, 'assumed_heap_bytes', ?))",
+                  survey->key, label, results_text_string(&findings->damage),
+                  results_text_string(&findings->risks), results_text_string(&findings->obstacle),
+                  results_text_string(&findings->gap), results_text_string(&accepted),
+                  findings->assumed_heap_bytes);
     results_text_release(&accepted);
-    return results_statement_release(&s);
+    return survey->queries->code;
 }
 
-int sweep_findings_read(struct results_findings *findings, const struct survey *survey,
-                        const char *label, bool *is_found)
+bool sweep_findings_read(struct results_findings *findings, const struct survey *survey,
+                         const char *label)
 {
-    struct results_statement s;
 
     *findings = (struct results_findings){0};
-    results_statement_init(
-        &s, survey->database.connection,
+    struct results_statement s = RESULTS_PREPARE(
+        survey->queries,
         "SELECT json_extract(content, '$.damage'), json_extract(content, '$.risks'),"
         " json_extract(content, '$.obstacle'), json_extract(content, '$.gap'),"
         " json_extract(content, '$.accepted'), json_extract(content, '$.assumed_heap_bytes')"
         " FROM sweep_advice WHERE sweep_key = ? AND condition_label = ? AND kind = 'findings'"
-        " AND json_valid(content)");
-    RESULTS_BIND(&s, survey->key, label);
-    *is_found = results_statement_row(&s);
-    if (*is_found) {
+        " AND json_valid(content)",
+        survey->key, label);
+    const bool is_found = results_statement_row(&s);
+
+    if (is_found) {
         sweep_add_stored_lines(&findings->damage, results_column_text(s.statement, 0));
         sweep_add_stored_lines(&findings->risks, results_column_text(s.statement, 1));
         sweep_add_stored_lines(&findings->obstacle, results_column_text(s.statement, 2));
@@ -81,5 +80,6 @@ int sweep_findings_read(struct results_findings *findings, const struct survey *
         findings->accepted_causes = causes_named(results_column_text(s.statement, 4));
         findings->assumed_heap_bytes = (uint64_t)sqlite3_column_int64(s.statement, 5);
     }
-    return results_statement_release(&s);
+    results_statement_release(&s);
+    return is_found;
 }

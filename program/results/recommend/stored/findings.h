@@ -11,8 +11,8 @@
 // Stores the findings of the point with this label. Returns a SQLite code.
 int sweep_findings_store(struct results_findings *findings, const struct survey *survey,
                          const char *label);
-// Reads them, and sets `is_found`. `findings` must be released in any case. Returns a SQLite code.
-int sweep_findings_read(struct results_findings *findings, const struct survey *survey,
-                        const char *label, bool *is_found);
+// Reads them, and returns whether there are any. `findings` must be released in any case.
+bool sweep_findings_read(struct results_findings *findings, const struct survey *survey,
+                         const char *label);
 
 #endif

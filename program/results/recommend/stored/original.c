@@ -53,13 +53,12 @@ static bool has_key(const struct scenario *scenario, const char *stored_key)
 // Appends the value, or the items, of a member of the sweep's definition. Returns a SQLite code.
 static int read_origin(const struct survey *survey, const char *path, struct hazard_overrides *list)
 {
-    struct results_statement s;
 
-    results_statement_init(&s, survey->database.connection,
-                           "SELECT value FROM sweep, json_each(" RESULTS_SWEEP_DEFINITION_SQL
-                           ", ?) WHERE sweep_key = ?");
-    results_statement_text(&s, path);
-    results_statement_text(&s, survey->key);
+    struct results_statement s =
+        RESULTS_PREPARE(survey->queries,
+                        "SELECT value FROM sweep, json_each(" RESULTS_SWEEP_DEFINITION_SQL
+                        ", ?) WHERE sweep_key = ?",
+                        path, survey->key);
     while (results_statement_row(&s)) {
         hazard_overrides_add(list, "%s", results_column_text(s.statement, 0));
     }
@@ -78,9 +77,9 @@ static int load(const struct survey *survey, struct scenario *scenario, bool *ha
     struct hazard_overrides sets = {0};
     struct results_text imported = {0};
     struct results_text errors = {0};
-    int code = read_origin(survey, "$.origin.scenario", &names);
-    code = code == SQLITE_OK ? read_origin(survey, "$.origin.key", &names) : code;
-    code = code == SQLITE_OK ? read_origin(survey, "$.origin.set", &sets) : code;
+    read_origin(survey, "$.origin.scenario", &names);
+    read_origin(survey, "$.origin.key", &names);
+    int code = read_origin(survey, "$.origin.set", &sets);
     *has_changed = false;
     if (code == SQLITE_OK && names.n_sets == 2 && names.sets[1][0] != '\0' &&
         can_read_again(names.sets[0], &sets)) {
@@ -112,8 +111,8 @@ void original_command(const struct survey *survey, const char *name, struct resu
     }
     struct hazard_overrides path = {0};
     struct hazard_overrides sets = {0};
-    int code = read_origin(survey, "$.origin.scenario", &path);
-    code = code == SQLITE_OK ? read_origin(survey, "$.origin.set", &sets) : code;
+    read_origin(survey, "$.origin.scenario", &path);
+    int code = read_origin(survey, "$.origin.set", &sets);
     if (code != SQLITE_OK) {
         util_fatal(sqlite3_errstr(code));
     }

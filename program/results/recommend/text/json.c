@@ -113,13 +113,20 @@ void study_row_json(const struct study *study, uint32_t index, struct results_js
 {
     const struct survey_point *point = &study->survey->points[index];
     const struct tradeoff_row row = study_row(study, index);
+    const struct survey_verdict *earlier = study_earlier_verdict(study, index);
     struct results_text reason = {0};
 
     tradeoff_describe_reason(point, row, &reason);
-    results_json_put_string(json, "verdict",
-                            tradeoff_verdict_name(row, study_recommends(study, index)));
-    results_json_put_string(json, "rule", row.rule != NULL ? row.rule->name : NULL);
-    results_json_put_string(json, "reason", results_text_string(&reason));
+    if (earlier != NULL) {
+        results_json_put_string(json, "verdict", earlier->name);
+        results_json_put_string(json, "rule", earlier->rule[0] != '\0' ? earlier->rule : NULL);
+        results_json_put_string(json, "reason", earlier->reason);
+    } else {
+        results_json_put_string(json, "verdict",
+                                tradeoff_verdict_name(row, study_recommends(study, index)));
+        results_json_put_string(json, "rule", row.rule != NULL ? row.rule->name : NULL);
+        results_json_put_string(json, "reason", results_text_string(&reason));
+    }
     results_json_put_rounded(json, "faultless_bytes", point->faultless_bytes);
     results_json_put_rounded(json, "faultless_requests", point->faultless_requests);
     results_text_release(&reason);
