@@ -673,7 +673,7 @@ static int decode(struct recoup__store *store, const struct recoup__frame *frame
     if (error == 0 || error == RECOUP_ENOMEM) {
         return error;
     }
-    // Flink takes a reset or initialization that ends early for the end of the file (section 3.2).
+    // Flink takes a reset or initialization that ends early for the end of the file.
     early = reader->decoder.truncated && !policy(store, RECOUP_POLICY_ON_DAMAGE)
             && (frame->type == RECOUP__RECORD_RESET || frame->type == RECOUP__RECORD_INITIALIZED);
     if (error == RECOUP_EVERSION) {

@@ -20,39 +20,28 @@ static void count_causes(struct results_many_summary *s, const struct results_re
     }
 }
 
-static void count_finding(struct results_many_summary *s,
-                          const struct results_record_finding *finding, uint64_t seed)
-{
-    struct results_violation *f = s->findings;
-
-    for (uint32_t i = 0; i < s->n_findings; i++, f++) {
-        if (strcmp(f->invariant, finding->invariant) == 0 &&
-            strcmp(f->hazard, finding->hazard) == 0 && f->root == finding->root) {
-            f->runs++;
-            return;
-        }
-    }
-    if (s->n_findings < RESULTS_MANY_FINDINGS_MAX) {
-        s->findings[s->n_findings++] =
-            (struct results_violation){finding->invariant, finding->hazard, finding->root, 1, seed};
-    }
-}
-
-// Each kind once a run, however often it occurred in it.
+// Counts each kind once a run, however often it occurred in it.
 static void count_findings(struct results_many_summary *s, const struct results_record *record,
                            uint64_t seed)
 {
-    for (uint32_t i = 0; i < record->facts.n_findings; i++) {
-        const struct results_record_finding *finding = &record->findings[i];
-        bool seen = false;
+    bool is_counted[RESULTS_MANY_FINDINGS_MAX] = {false};
 
-        for (uint32_t k = 0; k < i && !seen; k++) {
-            seen = strcmp(record->findings[k].invariant, finding->invariant) == 0 &&
-                   strcmp(record->findings[k].hazard, finding->hazard) == 0 &&
-                   record->findings[k].root == finding->root;
+    for (uint32_t i = 0; i < record->facts.n_findings; i++) {
+        const struct results_record_finding *f = &record->findings[i];
+        uint32_t k = 0;
+
+        while (k < s->n_findings &&
+               (strcmp(s->findings[k].invariant, f->invariant) != 0 ||
+                strcmp(s->findings[k].hazard, f->hazard) != 0 || s->findings[k].root != f->root)) {
+            k++;
         }
-        if (!seen) {
-            count_finding(s, finding, seed);
+        if (k == s->n_findings && k < RESULTS_MANY_FINDINGS_MAX) {
+            s->findings[s->n_findings++] =
+                (struct results_violation){f->invariant, f->hazard, f->root, 0, seed};
+        }
+        if (k < s->n_findings && !is_counted[k]) {
+            s->findings[k].runs++;
+            is_counted[k] = true;
         }
     }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The metrics of a run (contract section 3), by name: for expectations, sweeps and the database.
+// The metrics of a run, by name: for expectations, sweeps and the database.
 #ifndef RECOUP_SCENARIOS_LOADER_METRICS_H
 #define RECOUP_SCENARIOS_LOADER_METRICS_H
 
