@@ -226,6 +226,16 @@ class Stored(unittest.TestCase):
         self.assertNotIn('execution.batch.job-recovery.snapshot.min-pause:', screen)
         self.assertIn('<svg', self.expect(0, 'report', 'tuned.db', '-o', '-'))
 
+    def test_json_has_the_verdicts_of_an_earlier_rule(self):
+        self.expect(0, 'merge', 'merged.db', 'tuned.db')
+        stored = self.ask("SELECT label, verdict, reason FROM v_setting JOIN point ON id = point_id"
+                          " WHERE sweep = 'tuned' AND verdict IS NOT NULL", 'merged.db')
+        answer = json.loads(self.expect((0, 4), 'recommend', 'merged.db', '--format', 'json'))
+        shown = {row['point']: (row['verdict'], row['reason']) for row in answer['rows']}
+        self.assertTrue(stored)
+        for label, verdict, reason in stored:
+            self.assertEqual(shown[label], (verdict, reason))
+
     def test_credentials_of_a_sweep_reach_no_output(self):
         self.expect(0, 'merge', 'merged.db', 'conditions.db')
         self.assertNotIn(b'NOTREAL', (self.work / 'merged.db').read_bytes())
@@ -265,6 +275,7 @@ class Stored(unittest.TestCase):
 
 # Tests of what only later releases stored, with the sample that each needs.
 NEEDS = {'test_a_default_sweep_shows_its_choice_and_how_to_repeat_it': 'tuned.db.xz',
+         'test_json_has_the_verdicts_of_an_earlier_rule': 'options.db.xz',
          'test_credentials_of_a_sweep_reach_no_output': 'conditions.db.xz',
          'test_fleet_tables_accept_new_results': 'fleet.db.gz',
          'test_a_statistical_baseline_still_fails_a_harmful_change': 'guarded.yaml'}

@@ -107,7 +107,6 @@ int results_sweep_choose(struct results_database *database, const char *sweep, b
         choice->found = true;
         choice->sweep_id = found.matching;
         choice->single = found.matching_single;
-        choice->n_left = choice->single ? 0 : found.n_single;
     } else if (code == SQLITE_OK && sweep == NULL && found.n_matching == 0 &&
                (found.n_single == 1 || (found.n_single > 1 && !one))) {
         choice->found = true;

@@ -10,7 +10,6 @@ struct results_sweep_choice {
     bool found;       // false: the database's message says why not, and what there is
     int64_t sweep_id; // row; 0: the single runs of all scenarios together
     bool single;      // what is meant are single runs
-    uint32_t n_left;  // scenarios with single runs that stand beside the sweep
 };
 
 // The sweep of this name, or whose key begins with it (four digits or more). Without a name the

@@ -300,26 +300,18 @@ static void load_causes(struct survey *survey)
     }
 }
 
-#define MEANS(phase) "avg(" phase "), avg(" phase ") FILTER (WHERE run.state = 'FINISHED'), "
-
 static void load_phases(struct survey *survey)
 {
     _Static_assert(MODEL_PHASE_COUNT == 7, "the statement names every phase");
-    // clang-format off
-    struct results_statement s = survey_statement(survey,
-        "SELECT run.point_id, " MEANS("detect_ns") MEANS("elect_ns") MEANS("start_ns")
-        MEANS("replay_ns") MEANS("wait_workers_ns") MEANS("reconcile_ns") MEANS("redeploy_ns")
-        "count(*) FROM failover" SURVEY_OF_RUNS_SQL " GROUP BY run.point_id");
-    // clang-format on
+    struct results_statement s = survey_statement(
+        survey, "SELECT run.point_id, avg(detect_ns), avg(elect_ns), avg(start_ns), avg(replay_ns),"
+                " avg(wait_workers_ns), avg(reconcile_ns), avg(redeploy_ns) FROM "
+                "failover" SURVEY_OF_RUNS_SQL " AND run.state = 'FINISHED' GROUP BY run.point_id");
 
     for (struct survey_point *point; (point = survey_next_point(survey, &s)) != NULL;) {
-        int column = 1;
-
-        for (uint32_t p = 0; p < MODEL_PHASE_COUNT; p++) {
-            point->phases[p] = sqlite3_column_double(s.statement, column++);
-            point->finished_phases[p] = sqlite3_column_double(s.statement, column++);
+        for (int p = 0; p < MODEL_PHASE_COUNT; p++) {
+            point->finished_phases[p] = sqlite3_column_double(s.statement, 1 + p);
         }
-        point->total_failovers = (uint64_t)sqlite3_column_int64(s.statement, column);
     }
 }
 

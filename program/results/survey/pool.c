@@ -201,7 +201,6 @@ static void add_member(struct survey_point *point, const struct survey_point *me
     point->has_own_condition = point->has_own_condition || member->has_own_condition;
     point->is_excluded = point->is_excluded || member->is_excluded;
     point->n_bugs += member->n_bugs;
-    point->total_failovers += member->total_failovers;
     point->faultless_bytes += share * member->faultless_bytes;
     point->faultless_requests += share * member->faultless_requests;
     results_backlog_add(&point->backlog, &member->backlog, share);
@@ -210,7 +209,6 @@ static void add_member(struct survey_point *point, const struct survey_point *me
         point->causes[cause] += share * member->causes[cause];
     }
     for (uint32_t phase = 0; phase < MODEL_PHASE_COUNT; phase++) {
-        point->phases[phase] += share * member->phases[phase];
         point->finished_phases[phase] += share * member->finished_phases[phase];
     }
     add_worst(point, member);
@@ -229,7 +227,6 @@ static void add_point(struct survey *pooled, const struct survey_point *const *m
         (struct survey_point){.id = first->id,
                               .label = "all",
                               .short_name = first->short_name,
-                              .profile = first->profile,
                               .scenario = first->scenario,
                               .command = "",
                               .values = values,
@@ -248,7 +245,6 @@ static void add_point(struct survey *pooled, const struct survey_point *const *m
     for (uint32_t m = 0; m < n; m++) {
         add_member(point, members[m]);
     }
-    point->total_failovers /= n > 0 ? n : 1;
     survey_pool_flags(pooled, point);
     pooled->n_points += point->n_runs > 0 ? 1 : 0;
 }

@@ -64,7 +64,7 @@ static void load_points(struct survey *survey)
         return;
     }
     struct results_statement s = survey_statement(
-        survey, "SELECT point.id, point.label, point.profile, sweep.name, point.command FROM point"
+        survey, "SELECT point.id, point.label, sweep.name, point.command FROM point"
                 " JOIN sweep ON sweep.id = point.sweep_id WHERE %s ORDER BY " SURVEY_POINT_ORDER);
 
     survey->points = SURVEY_NEW(survey, struct survey_point, n + 1);
@@ -75,9 +75,8 @@ static void load_points(struct survey *survey)
         (void)snprintf(number, sizeof(number), "#%u", survey->n_points);
         point->id = sqlite3_column_int64(s.statement, 0);
         point->label = point->stored_label = survey_column(survey, &s, 1);
-        point->profile = survey_column(survey, &s, 2);
-        point->scenario = survey_column(survey, &s, 3);
-        point->command = survey_column(survey, &s, 4);
+        point->scenario = survey_column(survey, &s, 2);
+        point->command = survey_column(survey, &s, 3);
         point->short_name = survey_copy(survey, number);
     }
     results_statement_release(&s);

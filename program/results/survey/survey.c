@@ -259,7 +259,6 @@ static bool choose_sweep(struct survey *survey, const char *sweep, bool one)
     } else {
         take_sweep(survey, choice.sweep_id);
     }
-    survey->n_left_out = choice.n_left;
     survey->mixes_sources =
         !survey->is_sweep &&
         survey_count(survey, "SELECT count(DISTINCT source_digest) FROM" SURVEY_RUNS_SQL) > 1;

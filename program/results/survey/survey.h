@@ -91,7 +91,6 @@ struct survey_point {
     const char *label;        // "min-pause=30 s, storage=s3"; never empty
     const char *stored_label; // as in table `point`; may be empty
     const char *short_name;   // the number: "#12"
-    const char *profile;
     const char *scenario;            // the name
     const uint32_t *values;          // per axis an index into its values; SURVEY_NONE: none
     struct survey_setting *settings; // per axis
@@ -124,13 +123,11 @@ struct survey_point {
     uint64_t heap_stated_bytes;    // 0: none
     bool pending;                  // not checked yet; see survey_flag_points
     bool unchecked;                // its scenario could not be restored to check the settings
-    uint64_t total_failovers;      // in all runs
     uint32_t n_broken[SURVEY_BROKEN]; // planned runs without a result
     const char *command; // that makes its runs, without the seed; "" where it is not known
     struct results_spread all[SURVEY_METRICS];  // the mean is 0 if no run has the metric
     double causes[MODEL_CAUSE_COUNT];           // mean ns per run
-    double phases[MODEL_PHASE_COUNT];           // mean ns per failover
-    double finished_phases[MODEL_PHASE_COUNT];  // the same, of finished runs; 0 without any
+    double finished_phases[MODEL_PHASE_COUNT];  // mean ns per failover of finished runs, or 0
     struct results_backlog backlog;             // means per run
     // A study sets the remaining members; see results/recommend/choice/front.h.
     const char *exclusion; // a rule's name or a few words on why it is not permitted; or NULL
@@ -233,7 +230,6 @@ struct survey {
     struct survey *sensitivities; // of this sweep; they share its connection
     uint32_t n_sensitivities;
     bool hides_sensitivities; // survey_select has excluded their condition
-    uint32_t n_left_out;      // single runs in the database that belong to no sweep
     uint32_t n_axes;
     struct survey_axis *axes;
     uint32_t n_points;

@@ -9,6 +9,7 @@
 #include "results/recommend/objective/parts.h"
 #include "results/recommend/text/text.h"
 #include "results/run/loss_causes.h"
+#include "results/statistics/warnings.h"
 #include "results/survey/review.h"
 #include "scenarios/loader/loader.h"
 #include "util/shown.h"
