@@ -275,7 +275,7 @@ class Stored(unittest.TestCase):
 
 # Tests of what only later releases stored, with the sample that each needs.
 NEEDS = {'test_a_default_sweep_shows_its_choice_and_how_to_repeat_it': 'tuned.db.xz',
-         'test_json_has_the_verdicts_of_an_earlier_rule': 'options.db.xz',
+         'test_json_has_the_verdicts_of_an_earlier_rule': 'harmful.db.xz',
          'test_credentials_of_a_sweep_reach_no_output': 'conditions.db.xz',
          'test_fleet_tables_accept_new_results': 'fleet.db.gz',
          'test_a_statistical_baseline_still_fails_a_harmful_change': 'guarded.yaml'}
