@@ -54,6 +54,11 @@ void results_text_char(struct results_text *text, char c)
     results_text_bytes(text, &c, 1);
 }
 
+void results_text_begin_sentence(struct results_text *text)
+{
+    results_text_add(text, text->size > 0 ? " " : "");
+}
+
 void results_text_repeat(struct results_text *text, const char *string, size_t times)
 {
     for (size_t i = 0; i < times; i++) {

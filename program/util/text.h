@@ -28,6 +28,7 @@ void results_text_reserve(struct results_text *text, size_t more);
 void results_text_bytes(struct results_text *text, const char *bytes, size_t size);
 void results_text_add(struct results_text *text, const char *string);
 void results_text_char(struct results_text *text, char c);
+void results_text_begin_sentence(struct results_text *text); // a space, unless it is empty
 void results_text_repeat(struct results_text *text, const char *string, size_t times);
 void results_text_u64(struct results_text *text, uint64_t value);
 void results_text_i64(struct results_text *text, int64_t value);

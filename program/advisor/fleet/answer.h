@@ -7,6 +7,7 @@
 
 #include "advisor/fleet/decision.h"
 #include "results/database/database.h"
+#include "util/document.h"
 
 #define FLEET_TOP 20u // rows of a list in the text
 
@@ -111,9 +112,10 @@ void fleet_answer_find(struct fleet_answer *answer);
 // Frees what fleet_answer_find allocated.
 void fleet_answer_release(struct fleet_answer *answer);
 
-// Print the lines that name the jobs which need other options or a decision, and those options.
-void fleet_print_exception_names(const struct fleet_answer *answer, struct results_page *page);
-void fleet_print_exceptions(const struct fleet_answer *answer, struct results_page *page);
+// Appends the sentences that name the jobs which need other options or a decision.
+void fleet_add_exception_names(const struct fleet_answer *answer, struct document *document);
+// Appends those options.
+void fleet_add_exceptions(const struct fleet_answer *answer, struct document *document);
 // Appends the answer as text.
 void fleet_text(const struct fleet_answer *answer, const struct results_style *style,
                 struct results_text *text);

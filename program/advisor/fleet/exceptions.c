@@ -16,9 +16,9 @@ static void add_name(const struct fleet_job *job, uint32_t index, struct results
     }
 }
 
-// Prints a sentence that ends with the names, and releases them.
-static void print_names(const char *lead, struct results_text *names, uint32_t n,
-                        struct results_page *page)
+// Appends a sentence that ends with the names, and releases them.
+static void add_names(const char *lead, struct results_text *names, uint32_t n,
+                      struct document *document)
 {
     struct results_text text = {0};
 
@@ -28,13 +28,12 @@ static void print_names(const char *lead, struct results_text *names, uint32_t n
             results_text_format(&text, " and %" PRIu32 " more", n - NAMES_MAX);
         }
         results_text_char(&text, '.');
-        results_page_wrap(page, "", 0, RESULTS_YELLOW, results_text_string(&text));
     }
-    results_text_release(&text);
+    document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
     results_text_release(names);
 }
 
-void fleet_print_exception_names(const struct fleet_answer *a, struct results_page *page)
+void fleet_add_exception_names(const struct fleet_answer *a, struct document *document)
 {
     struct results_text names = {0};
     uint32_t n = 0;
@@ -42,25 +41,25 @@ void fleet_print_exception_names(const struct fleet_answer *a, struct results_pa
     for (uint32_t i = 0; i < a->n_exceptions; i++) {
         add_name(&a->jobs[a->exceptions[i].job], i, &names);
     }
-    print_names("The shared options do not suit every job. See below for those of", &names,
-                a->n_exceptions, page);
+    add_names("The shared options do not suit every job. See below for those of", &names,
+              a->n_exceptions, document);
     for (uint32_t i = 0; i < a->n_order; i++) {
         if (a->jobs[a->order[i]].decision->must_decide) {
             add_name(&a->jobs[a->order[i]], n++, &names);
         }
     }
-    print_names("These jobs would fail less often if you accepted duplicate rows, as `recoup "
-                "advise JOB` explains:",
-                &names, n, page);
+    add_names("These jobs would fail less often if you accepted duplicate rows, as `recoup "
+              "advise JOB` explains:",
+              &names, n, document);
 }
 
-static void print_exception(const struct fleet_job *job, const struct fleet_exception *exception,
-                            struct results_text *text)
+static void describe_exception(const struct fleet_job *job, const struct fleet_exception *exception,
+                               struct results_text *text)
 {
     const struct fleet_difference *end = exception->differences + exception->n_differences;
     const char *lead = "  Leave out:\n";
 
-    results_text_add(text, "\nFor ");
+    results_text_add(text, "For ");
     results_shown(text, job->name);
     results_text_format(text, " (%s):\n", advice_row_label(fleet_kind_row(job->decision->kind)));
     for (const struct fleet_difference *one = exception->differences; one < end; one++) {
@@ -78,14 +77,17 @@ static void print_exception(const struct fleet_job *job, const struct fleet_exce
     }
 }
 
-void fleet_print_exceptions(const struct fleet_answer *a, struct results_page *page)
+void fleet_add_exceptions(const struct fleet_answer *a, struct document *document)
 {
     for (uint32_t i = 0; i < a->n_exceptions && i < FLEET_TOP; i++) {
-        print_exception(&a->jobs[a->exceptions[i].job], &a->exceptions[i], page->text);
+        struct results_text text = {0};
+
+        describe_exception(&a->jobs[a->exceptions[i].job], &a->exceptions[i], &text);
+        document_add(document, DOCUMENT_VERBATIM, DOCUMENT_SHORTEST, NULL, &text);
     }
     if (a->n_exceptions > FLEET_TOP) {
-        results_text_format(
-            page->text, "\n%" PRIu32 " more jobs need other options; --format json lists all.\n",
-            a->n_exceptions - FLEET_TOP);
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
+                        "%" PRIu32 " more jobs need other options; --format json lists all.",
+                        a->n_exceptions - FLEET_TOP);
     }
 }

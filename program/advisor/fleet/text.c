@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The screen of `recoup advise --jobs`. It has no limit, so nothing is left out to fit a screen.
 #include <inttypes.h>
 
 #include "advisor/advise/text/month.h"
@@ -6,20 +8,13 @@
 #include "advisor/fleet/answer.h"
 #include "flink/hazards/print.h"
 #include "util/shown.h"
-#include "util/table.h"
 #include "util/units.h"
 
-// The list of the jobs has no limit, so nothing is left out to fit a screen.
-static void print_part(struct document *document, struct results_page *page)
-{
-    if (page->text->size > 0 && document->n_blocks > 0) {
-        results_page_line(page);
-    }
-    document_print(document, UINT32_MAX, page);
-    document_release(document);
-}
+#define TAB DOCUMENT_CELL
+#define IMPORT_HINT "For details, run `recoup import` on them."
+#define COST_HEADINGS TAB "Failed or hung" TAB "Effective delay" TAB "Lost work\n"
 
-static void print_headline(const struct fleet_answer *a, struct results_page *page)
+static void add_answer(const struct fleet_answer *a, struct document *document)
 {
     char count[RESULTS_UNITS_SIZE];
     struct results_text subject = {0};
@@ -32,229 +27,195 @@ static void print_headline(const struct fleet_answer *a, struct results_page *pa
     if (n_skipped > 0) {
         results_text_format(&subject, " (%s more skipped)", results_count(count, n_skipped));
     }
-    struct document document = {0};
-
-    advice_add_answer(a->advice, results_text_string(&subject), &document);
-    advice_add_failures(a->advice, DOCUMENT_SHORTEST, &document);
-    advice_add_choices(a->advice, &document);
-    advice_add_decision(a->advice, &document);
-    print_part(&document, page);
+    advice_add_answer(a->advice, results_text_string(&subject), document);
     results_text_release(&subject);
 }
 
-static void add_headings(struct util_table *table, const char *first)
+// Completes a row.
+static void add_costs(struct results_text *table, int64_t delay_ns, double lost_ns)
 {
-    util_table_add(table, first);
-    util_table_add(table, "Failed or hung");
-    util_table_add(table, "Effective delay");
-    util_table_add(table, "Lost work");
-}
-
-static void add_costs(struct util_table *table, int64_t delay_ns, double lost_ns)
-{
-    char text[RESULTS_PAGE_WIDTH_MIN];
-    util_table_add(table, results_cost_format(text, RESULTS_COST_EFFECTIVE_DELAY, delay_ns));
-    util_table_add(table, results_cost_format(text, RESULTS_COST_LOST_WORK, advise_whole(lost_ns)));
+    char delay[RESULTS_PAGE_WIDTH_MIN];
+    char lost[RESULTS_PAGE_WIDTH_MIN];
+    results_text_format(table, TAB "%s" TAB "%s\n",
+                        results_cost_format(delay, RESULTS_COST_EFFECTIVE_DELAY, delay_ns),
+                        results_cost_format(lost, RESULTS_COST_LOST_WORK, advise_whole(lost_ns)));
 }
 
 // With a single fix, the plan without it is the current configuration.
-static void print_contributions(const struct fleet_answer *a, struct results_page *page)
+static void add_contributions(const struct fleet_answer *a, struct document *document)
 {
     const struct hazard_report *plan = &a->advice->plan;
-    struct util_table table;
-    char text[RESULTS_UNITS_SIZE];
+    struct results_text table = {0};
+    char count[RESULTS_UNITS_SIZE];
     if (a->advice->job.input.rates.types == 0 || plan->n_findings < 2) {
         return;
     }
-    util_table_init(&table, "lrrr");
-    add_headings(&table, "Per month, with the changes");
+    results_text_add(&table, "Per month, with the changes" COST_HEADINGS);
     for (uint32_t i = 0; i < plan->n_findings; i++) {
         const double *totals = a->total[FLEET_WITHOUT + i].totals;
-        util_table_format(&table, "  except %s", plan->findings[i].hazard->name);
-        util_table_add(&table, advise_expected_count(text, totals[ADVISE_TOTAL_UNFINISHED]));
+        results_text_format(&table, "  except %s" TAB "%s", plan->findings[i].hazard->name,
+                            advise_expected_count(count, totals[ADVISE_TOTAL_UNFINISHED]));
         add_costs(&table, advise_whole(totals[ADVISE_TOTAL_DELAY_NS]),
                   totals[ADVISE_TOTAL_LOST_NS]);
     }
-    results_page_line(page);
-    util_table_finish(&table, 0, page->text);
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, "lrrr", &table);
 }
 
-static void print_month(const struct fleet_answer *a, struct results_page *page)
+static void add_month(const struct fleet_answer *a, const struct results_style *style,
+                      struct document *document)
 {
     const struct advise_input *input = &a->advice->job.input;
+    const struct advise_month_row rows[] = {{"As written", &a->total[FLEET_TODAY], NULL},
+                                            {"Recommended", &a->total[FLEET_LINES], NULL}};
+    const uint32_t n_rows = a->advice->plan.n_findings > 0 ? 2 : 1;
     struct results_text text = {0};
-    char value[RESULTS_UNITS_SIZE];
+    char period[RESULTS_UNITS_SIZE];
+    char count[RESULTS_UNITS_SIZE];
     if (input->rates.types == 0) {
         return;
     }
-    const struct advise_month_row rows[] = {{"As written", &a->total[FLEET_TODAY]},
-                                            {"Recommended", &a->total[FLEET_LINES]}};
-
-    results_page_line(page);
-    advise_monthly_print(input, rows, a->advice->plan.n_findings > 0 ? 2 : 1, page);
-    results_text_format(&text, "Each job runs once in %s%s. ",
-                        results_duration(value, a->period_ns),
-                        input->rates.period_ns == 0 ? " (see --period)" : "");
-    results_text_format(
-        &text,
-        "A failure counts only while a job runs, so your rates give %s failures per "
-        "month.",
-        advise_expected_count(value, a->total[FLEET_TODAY].failures));
+    advise_monthly_add_table(input, rows, n_rows, n_rows, style, DOCUMENT_SHORTEST, document);
+    results_text_format(&text,
+                        "Each job runs once in %s%s. A failure counts only while a job runs, so "
+                        "your rates give %s failures per month.",
+                        results_duration(period, a->period_ns),
+                        input->rates.period_ns == 0 ? " (see --period)" : "",
+                        advise_expected_count(count, a->total[FLEET_TODAY].failures));
     advise_monthly_describe_limits(input, &a->total[FLEET_TODAY], &text);
-    results_page_line(page);
-    results_page_paragraph(page, "", 0, RESULTS_PLAIN, &text);
+    document_add(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, NULL, &text);
 }
 
 // --- jobs ----------------------------------------------------------------------------------------
 
-static void print_omitted(uint32_t n, struct results_page *page)
+// Appends a table or the lines of a list that shows at most FLEET_TOP of its n entries, behind a
+// lead. `alignment` is NULL for lines. Without entries, it only releases the text.
+static void add_list(const char *lead, struct results_text *text, const char *alignment, uint32_t n,
+                     struct document *document)
 {
+    if (n == 0) {
+        results_text_release(text);
+        return;
+    }
+    document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, "%s", lead);
+    document_add(document, alignment != NULL ? DOCUMENT_TABLE : DOCUMENT_VERBATIM,
+                 DOCUMENT_SHORTEST, alignment, text);
     if (n > FLEET_TOP) {
-        results_text_format(page->text, "  and %" PRIu32 " more; --format json lists all\n",
-                            n - FLEET_TOP);
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
+                        "And %" PRIu32 " more; --format json lists all.", n - FLEET_TOP);
     }
 }
 
-static void add_name(struct util_table *table, const struct fleet_job *job)
+static void add_case(struct results_text *table, const struct fleet_case *one)
 {
-    struct results_text name = {0};
-    results_shown(&name, job->name);
-    util_table_add(table, results_text_string(&name));
-    results_text_release(&name);
-}
-
-static void add_case(struct util_table *table, const struct fleet_case *one)
-{
-    util_table_format(table, "%" PRIu32 " of %" PRIu32 "%s", one->unfinished, one->runs,
-                      one->wrong_output > 0 ? ", and wrong output" : "");
+    results_text_format(table, TAB "%" PRIu32 " of %" PRIu32 "%s", one->unfinished, one->runs,
+                        one->wrong_output > 0 ? ", and wrong output" : "");
     add_costs(table, one->delay_ns, (double)one->lost_ns);
 }
 
-static void print_jobs(const struct fleet_answer *a, struct results_page *page)
+static void add_jobs(const struct fleet_answer *a, struct document *document)
 {
-    struct util_table table;
-    util_table_init(&table, "lrrr");
-    add_headings(&table, "Mean per crash");
+    struct results_text table = {0};
+    results_text_add(&table, "Mean per crash" COST_HEADINGS);
     for (uint32_t i = 0; i < a->n_order && i < FLEET_TOP; i++) {
         const struct fleet_job *job = &a->jobs[a->order[i]];
-        add_name(&table, job);
+        results_shown(&table, job->name);
         add_case(&table, &job->cases[FLEET_TODAY]);
         if (a->advice->plan.n_findings > 0) {
-            util_table_add(&table, "  with the changes");
+            results_text_add(&table, "  with the changes");
             add_case(&table, &job->cases[FLEET_LINES]);
         }
     }
-    results_text_add(page->text,
-                     "\nJobs, ranked by their expected failures and hangs, then by delay:\n\n");
-    util_table_finish(&table, 0, page->text);
-    print_omitted(a->n_order, page);
+    add_list("Jobs, ranked by their expected failures and hangs, then by delay:", &table, "lrrr",
+             a->n_order, document);
 }
 
-static void print_harms(const struct fleet_answer *a, struct results_page *page)
+static void add_harms(const struct fleet_answer *a, struct document *document)
 {
-    struct util_table table;
-    char text[RESULTS_UNITS_SIZE];
-    if (a->n_harms == 0) {
-        return;
-    }
-    results_page_line(page);
-    results_page_wrap(page, "", 0, RESULTS_YELLOW,
-                      "These fixes clearly increase a job's mean delay per crash:");
-    util_table_init(&table, "lrl");
+    struct results_text table = {0};
+    char time[RESULTS_UNITS_SIZE];
+    results_text_add(&table, "Fix" TAB "Delay" TAB "Job\n");
     for (uint32_t i = 0; i < a->n_harms && i < FLEET_TOP; i++) {
         const struct fleet_harm *harm = &a->harms[i];
-        util_table_add(&table, a->advice->plan.findings[harm->fix].hazard->name);
-        util_table_format(&table, "+%s", results_duration(text, harm->later_ns));
-        add_name(&table, &a->jobs[harm->job]);
+        results_text_format(&table, "%s" TAB "+%s" TAB,
+                            a->advice->plan.findings[harm->fix].hazard->name,
+                            results_duration(time, harm->later_ns));
+        results_shown(&table, a->jobs[harm->job].name);
+        results_text_char(&table, '\n');
     }
-    util_table_finish(&table, 2, page->text);
-    print_omitted(a->n_harms, page);
+    add_list("These fixes clearly increase a job's mean delay per crash:", &table, "lrl",
+             a->n_harms, document);
 }
 
-static void print_skipped(const struct fleet_answer *a, struct results_page *page)
+static void add_skipped(const struct fleet_answer *a, struct document *document)
 {
+    struct results_text lines = {0};
     uint32_t others = 0;
     uint32_t n = 0;
     for (uint32_t i = 0; i < a->n_jobs; i++) {
         others += a->jobs[i].facts.state == FLEET_OTHER;
-        if (a->jobs[i].facts.state != FLEET_OUT || n++ >= FLEET_TOP) {
-            continue;
+        if (a->jobs[i].facts.state == FLEET_OUT && n++ < FLEET_TOP) {
+            results_text_add(&lines, "  ");
+            results_shown(&lines, a->jobs[i].name);
+            results_text_add(&lines, ": ");
+            results_shown(&lines, a->jobs[i].facts.message);
+            results_text_char(&lines, '\n');
         }
-        results_text_add(page->text, n == 1 ? "\nSkipped:\n  " : "  ");
-        results_shown(page->text, a->jobs[i].name);
-        results_text_add(page->text, ": ");
-        results_shown(page->text, a->jobs[i].facts.message);
-        results_text_char(page->text, '\n');
     }
-    print_omitted(n, page);
+    add_list("Skipped:", &lines, NULL, n, document);
     if (others > 0) {
-        results_text_format(page->text, "\nIgnored %" PRIu32 " %s.\n", others,
-                            others == 1 ? "file that is not a job" : "files that are not jobs");
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, "Ignored %" PRIu32 " %s.",
+                        others, others == 1 ? "file that is not a job" : "files that are not jobs");
     }
 }
 
-static bool is_inexact(const struct fleet_job *job)
+// Lists the jobs whose record is incomplete, or else those whose duration is not reproduced.
+static void add_import_warning(const struct fleet_answer *a, bool are_incomplete,
+                               struct document *document)
 {
-    return job->facts.is_inexact;
-}
-
-static bool is_incomplete(const struct fleet_job *job)
-{
-    return job->facts.is_incomplete;
-}
-
-static void print_import_warning(const struct fleet_answer *a,
-                                 bool (*affects)(const struct fleet_job *job), const char *warning,
-                                 struct results_page *page)
-{
+    struct results_text lines = {0};
     uint32_t n = 0;
     for (uint32_t i = 0; i < a->n_order; i++) {
         const struct fleet_job *job = &a->jobs[a->order[i]];
-        if (affects(job) && n++ < FLEET_TOP) {
-            if (n == 1) {
-                results_text_format(page->text,
-                                    "Warning: %s.\nFor details, run `recoup import` on them.\n",
-                                    warning);
-            }
-            results_text_add(page->text, "  ");
-            results_shown(page->text, job->name);
-            results_text_char(page->text, '\n');
+        if ((are_incomplete ? job->facts.is_incomplete : job->facts.is_inexact) &&
+            n++ < FLEET_TOP) {
+            results_text_add(&lines, "  ");
+            results_shown(&lines, job->name);
+            results_text_char(&lines, '\n');
         }
     }
-    print_omitted(n, page);
-    results_text_add(page->text, n > 0 ? "\n" : "");
+    add_list(are_incomplete ? "Warning: the records of these jobs are incomplete.\n" IMPORT_HINT
+                            : "Warning: the simulation does not reproduce the recorded duration of "
+                              "these jobs.\n" IMPORT_HINT,
+             &lines, NULL, n, document);
 }
 
 void fleet_text(const struct fleet_answer *a, const struct results_style *style,
                 struct results_text *text)
 {
-    struct results_page page;
-    results_page_init(&page, text, style);
-    if (a->n_order == 0) {
-        print_skipped(a, &page);
-        return;
-    }
-    print_import_warning(a, is_incomplete, "the records of these jobs are incomplete", &page);
-    print_import_warning(a, is_inexact,
-                         "the simulation does not reproduce the recorded duration of these jobs",
-                         &page);
-    fleet_print_exception_names(a, &page);
-    print_headline(a, &page);
-    print_month(a, &page);
     struct document document = {0};
-
-    advice_add_options(a->advice, &document);
-    print_part(&document, &page);
-    fleet_print_exceptions(a, &page);
-    print_contributions(a, &page);
-    print_harms(a, &page);
-    advice_add_offers(a->advice, &document);
-    advice_add_notes(a->advice, &document);
-    advice_add_next(false, &document);
-    print_part(&document, &page);
-    print_jobs(a, &page);
-    print_skipped(a, &page);
-    results_text_add(text, "\nThe simulated results are stored in ");
-    results_shown(text, a->database);
-    results_text_add(text, ".\n");
+    struct results_text stored = {0};
+    if (a->n_order > 0) {
+        add_import_warning(a, true, &document);
+        add_import_warning(a, false, &document);
+        fleet_add_exception_names(a, &document);
+        add_answer(a, &document);
+        advice_add_failures(a->advice, DOCUMENT_SHORTEST, &document);
+        advice_add_choices(a->advice, &document);
+        advice_add_decision(a->advice, &document);
+        add_month(a, style, &document);
+        advice_add_options(a->advice, &document);
+        fleet_add_exceptions(a, &document);
+        add_contributions(a, &document);
+        add_harms(a, &document);
+        advice_add_offers(a->advice, &document);
+        advice_add_notes(a->advice, &document);
+        advice_add_next(false, &document);
+        add_jobs(a, &document);
+        results_text_add(&stored, "The simulated results are stored in ");
+        results_shown(&stored, a->database);
+        results_text_add(&stored, ".\n");
+    }
+    add_skipped(a, &document);
+    document_add(&document, DOCUMENT_VERBATIM, DOCUMENT_SHORTEST, NULL, &stored);
+    document_finish(&document, style, text);
 }

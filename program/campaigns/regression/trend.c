@@ -399,7 +399,6 @@ static void add_notes(struct campaign_check_report *const *shown, uint32_t n,
 {
     enum { SAMPLE, SEEDS, OTHER_KIND, MARKED, MARKED_ENTRY, NOTES };
     bool is_needed[NOTES] = {false};
-    struct results_text text = {0};
 
     for (uint32_t i = 0; i < n; i++) {
         is_needed[shown[i]->trend.now.is_of_seeds ? SEEDS : SAMPLE] = true;
@@ -408,16 +407,15 @@ static void add_notes(struct campaign_check_report *const *shown, uint32_t n,
         is_needed[MARKED_ENTRY] |= shown[i]->trend.has_marked_entry;
     }
     if (is_needed[SAMPLE]) {
-        results_text_add(&text, "Lost work and delay follow a JobManager crash, and TM loss is the "
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, "Lost work and delay follow a JobManager crash, and TM loss is the "
                                 "work lost with a TaskManager. I/O is that without a failure. Bad "
-                                "runs are of all failure types.\n");
+                                "runs are of all failure types.");
     }
     if (is_needed[OTHER_KIND]) {
-        results_text_add(&text,
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
                          "Entries of the other kind of baseline, single-seed or statistical, "
-                         "are omitted.\n");
+                         "are omitted.");
     }
-    document_add(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, NULL, &text);
     if (is_needed[SEEDS]) {
         document_format(document, DOCUMENT_TEXT, DOCUMENT_VERBOSE,
                         "A single-seed baseline has the means of its recorded seeds.");

@@ -124,41 +124,21 @@ static void about(struct html *page)
 
 struct request {
     enum overview_figure figure;
-    enum survey_metric metric;
-    uint32_t axis;
-    uint32_t other;
-    const struct timeline *timeline;
+    const struct timeline *timeline; // of that figure, so that its runs are simulated only once
 };
 
 static bool draw(const struct overview *overview, const struct request *request,
                  struct drawing *drawing)
 {
-    const struct figure_focus *focus = &overview->focus;
+    const struct overview_choice choice = {
+        .figure = request->figure, .metric = SURVEY_LOST_WORK, .axis = SURVEY_NONE};
+    const char *why;
 
-    switch (request->figure) {
-    case OVERVIEW_SETTINGS:
-        return figure_settings(drawing, &overview->chart);
-    case OVERVIEW_PARETO:
-        return figure_tradeoff(drawing, focus);
-    case OVERVIEW_HEAT:
-        return figure_heat(drawing, focus, request->axis, request->other, request->metric);
-    case OVERVIEW_CAUSES:
-        return figure_causes(drawing, focus->survey);
-    case OVERVIEW_OUTAGE:
-        return figure_outage(drawing, focus->survey);
-    case OVERVIEW_CURVE:
-        return figure_curve(drawing, focus, request->metric);
-    case OVERVIEW_TIMELINE:
-        timeline_draw(request->timeline, focus, drawing);
+    if (request->timeline != NULL) {
+        timeline_draw(request->timeline, &overview->focus, drawing);
         return true;
-    case OVERVIEW_AXIS:
-    case OVERVIEW_DIFFERENCE:
-    case OVERVIEW_REQUESTS:
-    case OVERVIEW_PRICE:
-    case OVERVIEW_FIGURES:
-        break;
     }
-    return false; // only --figure draws these
+    return overview_draw(overview, &choice, drawing, &why);
 }
 
 static void add_caption(struct html *page, enum overview_figure figure, const char *caption)
@@ -253,7 +233,7 @@ static void timeline(struct html *page)
 
 static void failovers(struct html *page)
 {
-    struct request curve = {.figure = OVERVIEW_CURVE, .metric = SURVEY_LOST_WORK};
+    struct request curve = {.figure = OVERVIEW_CURVE};
 
     fold(page, "failovers", "Where work and time are lost", page->survey->n_points == 1);
     timeline(page);
@@ -267,7 +247,8 @@ static void failovers(struct html *page)
 static void comparisons(struct html *page)
 {
     const struct figure_focus *focus = &page->overview->focus;
-    struct request heat = {.figure = OVERVIEW_HEAT, .metric = SURVEY_LOST_WORK};
+    uint32_t axis;
+    uint32_t other;
 
     // Without a settings chart, the trade-off chart is at the top, and a heat map would average.
     if (page->overview->chart.n_columns == 0) {
@@ -275,11 +256,11 @@ static void comparisons(struct html *page)
     }
     fold(page, "comparisons", "More comparisons", false);
     tradeoff_chart(page);
-    figure_axes(focus, SURVEY_LOST_WORK, &heat.axis, &heat.other);
-    if (heat.other != SURVEY_NONE && focus->is_shown[heat.axis] && focus->is_shown[heat.other] &&
-        !figure_is_condition(page->survey, heat.other) &&
-        figure_is_crossed(focus, heat.axis, heat.other)) {
-        (void)figure(page, &heat, "Mean lost work for the two options with the largest effect.");
+    figure_axes(focus, SURVEY_LOST_WORK, &axis, &other);
+    if (other != SURVEY_NONE && focus->is_shown[axis] && focus->is_shown[other] &&
+        !figure_is_condition(page->survey, other) && figure_is_crossed(focus, axis, other)) {
+        (void)figure(page, &(struct request){.figure = OVERVIEW_HEAT},
+                     "Mean lost work for the two options with the largest effect.");
     }
     add(page, "</details>\n");
 }

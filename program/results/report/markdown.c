@@ -71,50 +71,57 @@ static bool svg_of_timeline(const struct figure_focus *focus, struct drawing *dr
     return made;
 }
 
-bool overview_svg(const struct overview *overview, const struct overview_choice *choice,
-                  struct results_text *text, const char **why)
+bool overview_draw(const struct overview *overview, const struct overview_choice *choice,
+                   struct drawing *drawing, const char **why)
 {
     const struct figure_focus *focus = &overview->focus;
-    struct drawing drawing = {.text = text,
-                              .width = DRAWING_WIDE,
-                              .alone = true,
-                              .note = overview_figure_note(overview, choice->figure)};
 
     switch (choice->figure) {
     case OVERVIEW_SETTINGS:
         *why = "it needs two points that differ in only one setting; try --figure pareto";
-        return figure_settings(&drawing, &overview->chart);
+        return figure_settings(drawing, &overview->chart);
     case OVERVIEW_PARETO:
         *why = "no run has the values that it needs";
-        return figure_tradeoff(&drawing, focus);
+        return figure_tradeoff(drawing, focus);
     case OVERVIEW_REQUESTS:
     case OVERVIEW_PRICE:
         *why = "no run has the values that it needs";
-        return figure_pareto(&drawing, focus,
+        return figure_pareto(drawing, focus,
                              choice->figure == OVERVIEW_REQUESTS ? SURVEY_REQUESTS : SURVEY_COST);
     case OVERVIEW_AXIS:
     case OVERVIEW_HEAT:
-        return svg_of_axes(focus, choice, &drawing, why);
+        return svg_of_axes(focus, choice, drawing, why);
     case OVERVIEW_CAUSES:
         *why = "no run lost any work";
-        return figure_causes(&drawing, focus->survey);
+        return figure_causes(drawing, focus->survey);
     case OVERVIEW_OUTAGE:
         *why = "no finished run had a failover";
-        return figure_outage(&drawing, focus->survey);
+        return figure_outage(drawing, focus->survey);
     case OVERVIEW_DIFFERENCE:
         *why = "it needs two points with common seeds";
-        return figure_difference(&drawing, focus);
+        return figure_difference(drawing, focus);
     case OVERVIEW_CURVE:
         if (choice->metric != SURVEY_LOST_WORK && choice->metric != SURVEY_DELAY) {
             *why = "it shows only lost-work or delay; try --figure axis";
             return false;
         }
         *why = "it needs runs with one failover each, at different times";
-        return figure_curve(&drawing, focus, choice->metric);
+        return figure_curve(drawing, focus, choice->metric);
     case OVERVIEW_TIMELINE:
     case OVERVIEW_FIGURES:
         break;
     }
     *why = "it needs a failover that can be simulated again; the HTML report gives the reason";
-    return svg_of_timeline(focus, &drawing);
+    return svg_of_timeline(focus, drawing);
+}
+
+bool overview_svg(const struct overview *overview, const struct overview_choice *choice,
+                  struct results_text *text, const char **why)
+{
+    struct drawing drawing = {.text = text,
+                              .width = DRAWING_WIDE,
+                              .alone = true,
+                              .note = overview_figure_note(overview, choice->figure)};
+
+    return overview_draw(overview, choice, &drawing, why);
 }

@@ -387,7 +387,7 @@ static void add_warnings(const struct advice *advice, struct document *document)
             document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, "%s",
                             lead_of_blocker(advice->risks.findings[i].held_by));
             hazard_print_finding(&advice->job.context, &advice->risks.findings[i], &page);
-            advice_add_page(&page, DOCUMENT_SHORTEST, document);
+            advice_add_page(&page, document);
         }
     }
 }

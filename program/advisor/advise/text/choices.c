@@ -73,18 +73,20 @@ static const char *brief_label(const struct advice *advice, enum advice_row_id i
                                            : advice_row_label(id);
 }
 
-void advice_print_months(const struct advice *advice, struct results_page *page)
+void advice_add_months(const struct advice *advice, const struct results_style *style,
+                       struct document *document)
 {
-    struct advise_month_row rows[ADVICE_ROWS];
-    int n_rows = 0;
+    struct advise_month_row rows[ADVICE_ROWS] = {{0}};
+    uint32_t n_rows = 0;
 
     for (uint32_t i = 0; i < ADVICE_ROWS; i++) {
         if (advice_offers_row(advice, row_at(i))) {
             rows[n_rows++] = (struct advise_month_row){brief_label(advice, row_at(i)),
-                                                       &advice->rows[row_at(i)].month};
+                                                       &advice->rows[row_at(i)].month, NULL};
         }
     }
-    advise_monthly_print(&advice->job.input, rows, n_rows, page);
+    advise_monthly_add_table(&advice->job.input, rows, n_rows, n_rows, style, DOCUMENT_SHORTEST,
+                             document);
 }
 
 static void describe_step(const struct advice_row *row, struct results_text *text)

@@ -143,7 +143,7 @@ static void describe_month(const struct advice *advice, struct results_text *tex
     results_text_char(text, ' ');
 }
 
-static void print_method(const struct advice *advice, struct results_page *page)
+static void add_method(const struct advice *advice, struct document *document)
 {
     const struct advice_effect *crash = &advice->effects[SCENARIO_FAILURE_KILLED];
     const struct model_config *config = &advice->job.scenario.config;
@@ -172,18 +172,17 @@ static void print_method(const struct advice *advice, struct results_page *page)
         results_text_add(&text, " Timeouts are shortened only with --longest-pause.");
     }
     results_text_add(&text, " To search for combinations of failures, run recoup fuzz.");
-    results_text_add(page->text, "\nMethod:\n");
-    results_page_paragraph(page, "", 2, RESULTS_PLAIN, &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_VERBOSE, "Method", &text);
 }
 
-void advice_print_details(const struct advice *advice, struct results_page *page)
+void advice_add_details(const struct advice *advice, const struct results_style *style,
+                        struct document *document)
 {
     for (uint32_t i = 0; i < advice->n_alternatives; i++) {
         struct results_text text = {0};
 
-        results_text_add(page->text, i == 0 ? "\nAlternatives:\n" : "");
-        describe_alternative(&advice->alternatives[i], &page->style, &text);
-        results_page_paragraph(page, "  -", 4, RESULTS_PLAIN, &text);
+        describe_alternative(&advice->alternatives[i], style, &text);
+        document_add(document, DOCUMENT_NOTE, DOCUMENT_VERBOSE, "Option", &text);
     }
-    print_method(advice, page);
+    add_method(advice, document);
 }

@@ -242,7 +242,7 @@ static void add_damage(const struct advice *advice, enum document_length from,
     }
     results_text_add(&text, text.size > 0 ? "." : "");
     if (unsimulated != NULL) {
-        advice_begin_sentence(&text);
+        results_text_begin_sentence(&text);
         results_text_add(&text, "The figures may be too low: ");
         results_shown(&text, unsimulated);
         results_text_char(&text, '.');

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "util/table.h"
+#define TAB DOCUMENT_CELL
 
 const char *advise_expected_count(char text[RESULTS_UNITS_SIZE], double value)
 {
@@ -15,92 +15,102 @@ const char *advise_expected_count(char text[RESULTS_UNITS_SIZE], double value)
     return text;
 }
 
-static struct util_unit unit_of(enum advise_total total)
-{
-    bool is_time = total == ADVISE_TOTAL_DELAY_NS || total == ADVISE_TOTAL_LOST_NS;
-    return (struct util_unit){is_time ? (double)NS_PER_HOUR : 1, ""};
-}
+static const struct {
+    const char *heading;
+    enum advise_total total;
+    double unit_size;
+} columns[] = {{"Failed", ADVISE_TOTAL_UNFINISHED, 1},
+               {"Wrong", ADVISE_TOTAL_WRONG_OUTPUT, 1},
+               {"Late", ADVISE_TOTAL_DEADLINE_MISSED, 1},
+               {"Delay (h)", ADVISE_TOTAL_DELAY_NS, NS_PER_HOUR},
+               {"Lost slot-h", ADVISE_TOTAL_LOST_NS, NS_PER_HOUR}};
+#define N_COLUMNS (sizeof(columns) / sizeof(columns[0]))
 
-bool advise_monthly_is_tiny(const struct advise_monthly *month, enum advise_total total)
-{
-    double value = month->totals[total] / unit_of(total).size;
-    return value > 0 && value < 0.001;
-}
+struct month_table {
+    const struct advise_input *input;
+    const struct results_style *style;
+    bool has_total[ADVISE_TOTALS];
+    bool has_added_time, has_price;
+    struct results_text text;
+};
 
-struct util_estimate advise_monthly_total(const struct results_style *style,
-                                          const struct advise_monthly *month,
-                                          enum advise_total total)
+static void add_row(struct month_table *table, const struct advise_month_row *row)
 {
-    // A rare failure must not read as one that cannot happen.
-    if (advise_monthly_is_tiny(month, total)) {
-        return (struct util_estimate){"<0.001"};
-    }
-    return util_estimate(style, unit_of(total), month->totals[total], month->margins[total]);
-}
-
-static void add_price(const struct advise_input *input, const struct advise_monthly *month,
-                      const struct results_style *style, struct util_table *table)
-{
-    double margin_usd =
-        month->margins[ADVISE_TOTAL_LOST_NS] / (double)NS_PER_HOUR * input->rates.slot_hour_usd;
-    util_table_add(table, util_estimate(style, (struct util_unit){1, "USD"},
-                                        advise_monthly_usd(month, &input->rates), margin_usd)
-                              .text);
-}
-
-void advise_monthly_print(const struct advise_input *input, const struct advise_month_row *rows,
-                          int n_rows, struct results_page *page)
-{
-    bool has_wrong_output = false;
-    bool has_added_time = false;
-
-    for (const struct advise_month_row *row = rows; row < rows + n_rows; row++) {
-        has_wrong_output |= row->month->totals[ADVISE_TOTAL_WRONG_OUTPUT] > 0;
-        has_added_time |=
-            row->month->added_slot_ns > 0.01 * row->month->totals[ADVISE_TOTAL_LOST_NS];
-    }
-    const struct {
-        const char *heading;
-        enum advise_total total;
-        bool is_shown;
-    } columns[] = {{"Failed", ADVISE_TOTAL_UNFINISHED, true},
-                   {"Wrong", ADVISE_TOTAL_WRONG_OUTPUT, has_wrong_output},
-                   {"Late", ADVISE_TOTAL_DEADLINE_MISSED, input->deadline_ns > 0},
-                   {"Delay (h)", ADVISE_TOTAL_DELAY_NS, true},
-                   {"Lost slot-h", ADVISE_TOTAL_LOST_NS, true}};
-    char alignment[] = "lrrrrrrr";
-    size_t n = 1 + (size_t)has_added_time + (size_t)input->rates.has_slot_price;
+    const struct advise_monthly *month = row->month;
+    const struct advise_rates *rates = &table->input->rates;
     char added[RESULTS_UNITS_SIZE];
-    struct util_table table;
-    for (size_t c = 0; c < sizeof(columns) / sizeof(columns[0]); c++) {
-        n += columns[c].is_shown ? 1 : 0;
-    }
-    alignment[n] = '\0';
-    util_table_init(&table, alignment);
-    for (int row = -1; row < n_rows; row++) {
-        util_table_add(&table, row < 0 ? "Per month" : rows[row].label);
-        for (size_t c = 0; c < sizeof(columns) / sizeof(columns[0]); c++) {
-            if (columns[c].is_shown && row < 0) {
-                util_table_add(&table, columns[c].heading);
-            } else if (columns[c].is_shown) {
-                util_table_add(
-                    &table,
-                    advise_monthly_total(&page->style, rows[row].month, columns[c].total).text);
-            }
-        }
-        if (has_added_time) {
-            util_table_add(&table,
-                           row < 0 ? "Added slot-h"
-                                   : advise_expected_count(added, rows[row].month->added_slot_ns /
-                                                                      (double)NS_PER_HOUR));
-        }
-        if (input->rates.has_slot_price && row < 0) {
-            util_table_add(&table, "USD");
-        } else if (input->rates.has_slot_price) {
-            add_price(input, rows[row].month, &page->style, &table);
+
+    results_text_add(&table->text, row->label);
+    for (size_t c = 0; c < N_COLUMNS; c++) {
+        const struct util_unit unit = {columns[c].unit_size, ""};
+        const double value = month->totals[columns[c].total];
+        const double margin = month->margins[columns[c].total];
+        // A rare failure must not read as one that cannot happen.
+        const bool is_tiny = value > 0 && value / unit.size < 0.001;
+
+        if (table->has_total[columns[c].total]) {
+            results_text_format(&table->text, TAB "%s",
+                                is_tiny ? "<0.001"
+                                        : util_estimate(table->style, unit, value, margin).text);
         }
     }
-    util_table_finish(&table, 0, page->text);
+    if (table->has_added_time) {
+        results_text_format(&table->text, TAB "%s",
+                            advise_expected_count(added, month->added_slot_ns / NS_PER_HOUR));
+    }
+    if (table->has_price) {
+        const double margin_usd =
+            month->margins[ADVISE_TOTAL_LOST_NS] / NS_PER_HOUR * rates->slot_hour_usd;
+
+        results_text_format(&table->text, TAB "%s",
+                            util_estimate(table->style, (struct util_unit){1, "USD"},
+                                          advise_monthly_usd(month, rates), margin_usd)
+                                .text);
+    }
+    results_text_format(&table->text, "%s%s\n", row->condition != NULL ? TAB : "",
+                        row->condition != NULL ? row->condition : "");
+}
+
+void advise_monthly_add_table(const struct advise_input *input, const struct advise_month_row *rows,
+                              uint32_t n_rows, uint32_t n_shown, const struct results_style *style,
+                              enum document_length from, struct document *document)
+{
+    const bool are_remedies = rows[0].condition != NULL;
+    struct month_table table = {
+        .input = input,
+        .style = style,
+        .has_total = {[ADVISE_TOTAL_UNFINISHED] = !are_remedies,
+                      [ADVISE_TOTAL_DEADLINE_MISSED] = input->deadline_ns > 0,
+                      [ADVISE_TOTAL_DELAY_NS] = true,
+                      [ADVISE_TOTAL_LOST_NS] = true},
+        .has_price = !are_remedies && input->rates.has_slot_price};
+    char alignment[N_COLUMNS + 5] = "l";
+    size_t n = 1;
+
+    // A row that ends runs badly must not look like one that only saves time.
+    for (const struct advise_month_row *row = rows; row < rows + n_rows; row++) {
+        const double *totals = row->month->totals;
+
+        table.has_total[ADVISE_TOTAL_UNFINISHED] |= totals[ADVISE_TOTAL_UNFINISHED] > 0;
+        table.has_total[ADVISE_TOTAL_WRONG_OUTPUT] |= totals[ADVISE_TOTAL_WRONG_OUTPUT] > 0;
+        table.has_added_time |=
+            !are_remedies && row->month->added_slot_ns > 0.01 * totals[ADVISE_TOTAL_LOST_NS];
+    }
+    results_text_add(&table.text, are_remedies ? "Remedy, monthly" : "Per month");
+    for (size_t c = 0; c < N_COLUMNS; c++) {
+        if (table.has_total[columns[c].total]) {
+            results_text_format(&table.text, TAB "%s", columns[c].heading);
+            alignment[n++] = 'r';
+        }
+    }
+    results_text_format(&table.text, "%s%s%s\n", table.has_added_time ? TAB "Added slot-h" : "",
+                        table.has_price ? TAB "USD" : "", are_remedies ? TAB "Condition" : "");
+    (void)snprintf(alignment + n, sizeof(alignment) - n, "%s%s%s", table.has_added_time ? "r" : "",
+                   table.has_price ? "r" : "", are_remedies ? "l" : "");
+    for (uint32_t i = 0; i < n_shown; i++) {
+        add_row(&table, &rows[i]);
+    }
+    document_add(document, DOCUMENT_TABLE, from, alignment, &table.text);
 }
 
 void advise_monthly_describe_limits(const struct advise_input *input,

@@ -3,7 +3,6 @@
 // The table of the remedies for lost TaskManagers.
 #include "advisor/advise/text/month.h"
 #include "advisor/advise/text/text.h"
-#include "util/table.h"
 
 const char *advice_explain_worker_loss(const struct advice *advice)
 {
@@ -15,80 +14,33 @@ const char *advice_explain_worker_loss(const struct advice *advice)
                : "a lost partition restarts every later stage";
 }
 
-static const struct {
-    const char *heading;
-    enum advise_total total;
-} columns[] = {{"Failed", ADVISE_TOTAL_UNFINISHED},
-               {"Wrong", ADVISE_TOTAL_WRONG_OUTPUT},
-               {"Late", ADVISE_TOTAL_DEADLINE_MISSED},
-               {"Delay (h)", ADVISE_TOTAL_DELAY_NS},
-               {"Lost slot-h", ADVISE_TOTAL_LOST_NS}};
-#define N_COLUMNS (sizeof(columns) / sizeof(columns[0]))
-
-static bool is_shown(const struct advice *advice, enum advise_total total)
+void advice_add_remedies(const struct advice *advice, uint32_t rows_max,
+                         const struct results_style *style, enum document_length from,
+                         struct document *document)
 {
-    if (total == ADVISE_TOTAL_DEADLINE_MISSED) {
-        return advice->job.input.deadline_ns > 0;
-    }
-    // A remedy that ends runs badly must not look like one that only saves time.
-    bool is_needed = total == ADVISE_TOTAL_DELAY_NS || total == ADVISE_TOTAL_LOST_NS;
-    for (uint32_t i = 0; i < advice->n_remedies; i++) {
-        is_needed = is_needed || advice->remedies[i].month.totals[total] > 0;
-    }
-    return is_needed;
-}
-
-static void print_break_even(const struct advice_remedy *remedy, struct results_page *page)
-{
+    const uint32_t n_shown = advice->n_remedies < rows_max ? advice->n_remedies : rows_max;
+    struct advise_month_row rows[ADVICE_REMEDIES_MAX] = {{0}};
+    struct results_text prices = {0};
+    struct results_text details = {0};
     char percent[RESULTS_UNITS_SIZE];
-    if (remedy->break_even > 0) {
-        results_text_format(
-            page->text, "%s save money if they cost at most %s%% more than your nodes.\n",
-            remedy->title, advise_expected_count(percent, 100 * remedy->break_even));
-    }
-}
 
-void advice_print_remedies(const struct advice *advice, uint32_t rows_max,
-                           struct results_page *page)
-{
-    char alignment[N_COLUMNS + 3] = "l";
-    size_t shown[N_COLUMNS];
-    size_t n = 0;
-    struct util_table table;
-    for (size_t c = 0; c < N_COLUMNS; c++) {
-        if (is_shown(advice, columns[c].total)) {
-            shown[n++] = c;
-            alignment[n] = 'r';
-        }
-    }
-    alignment[n + 1] = 'l';
-    results_text_format(page->text, "TaskManager losses cost most: %s.\n",
-                        advice_explain_worker_loss(advice));
-    util_table_init(&table, alignment);
-    util_table_add(&table, "Remedy, monthly");
-    for (size_t c = 0; c < n; c++) {
-        util_table_add(&table, columns[shown[c]].heading);
-    }
-    util_table_add(&table, "Condition");
-    for (uint32_t i = 0; i < advice->n_remedies && i < rows_max; i++) {
+    for (uint32_t i = 0; i < advice->n_remedies; i++) {
         const struct advice_remedy *remedy = &advice->remedies[i];
-        util_table_add(&table, remedy->title);
-        for (size_t c = 0; c < n; c++) {
-            enum advise_total total = columns[shown[c]].total;
-            util_table_add(&table, advise_monthly_total(&page->style, &remedy->month, total).text);
+
+        rows[i] = (struct advise_month_row){remedy->title, &remedy->month, remedy->note};
+        if (i < n_shown && remedy->break_even > 0) {
+            results_text_format(
+                &prices, "%s save money if they cost at most %s%% more than your nodes.\n",
+                remedy->title, advise_expected_count(percent, 100 * remedy->break_even));
         }
-        util_table_add(&table, remedy->note);
+        results_text_format(&details, "%s: %s\n", remedy->title, remedy->details);
     }
-    util_table_finish(&table, 0, page->text);
-    for (uint32_t i = 0; i < advice->n_remedies && i < rows_max; i++) {
-        print_break_even(&advice->remedies[i], page);
-    }
-    for (uint32_t i = 0; page->style.verbose && i < advice->n_remedies; i++) {
-        struct results_text text = {0};
-        results_text_format(&text, "%s: %s", advice->remedies[i].title,
-                            advice->remedies[i].details);
-        results_page_paragraph(page, "  -", 4, RESULTS_PLAIN, &text);
-    }
+    document_format(document, DOCUMENT_LEAD, from, "TaskManager losses cost most: %s.",
+                    advice_explain_worker_loss(advice));
+    advise_monthly_add_table(&advice->job.input, rows, advice->n_remedies, n_shown, style, from,
+                             document);
+    document_add(document, DOCUMENT_NOTE, from, "Price", &prices);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_VERBOSE, "Remedy", &details);
 }
 
 void advice_remedies_json(const struct advice *advice, struct results_json *json)

@@ -13,8 +13,7 @@
 
 #define FEW_REMEDIES 3u
 
-void advice_add_page(struct results_page *page, enum document_length from,
-                     struct document *document)
+void advice_add_page(struct results_page *page, struct document *document)
 {
     const char *all = results_text_string(page->text);
     const char *start = all + strspn(all, "\n");
@@ -24,7 +23,7 @@ void advice_add_page(struct results_page *page, enum document_length from,
         size--;
     }
     if (size > 0) {
-        document_format(document, DOCUMENT_VERBATIM, from, "%.*s\n", (int)size, start);
+        document_format(document, DOCUMENT_VERBATIM, DOCUMENT_SHORTEST, "%.*s\n", (int)size, start);
     }
     results_text_release(page->text);
 }
@@ -82,7 +81,7 @@ static void add_all_options(const struct advice *advice, enum document_length co
 
     results_page_init(&page, &text, &(struct results_style){.width = 80});
     hazard_print_assumed_version(context, &advice->plan, &page);
-    advice_add_page(&page, DOCUMENT_SHORTEST, document);
+    advice_add_page(&page, document);
     // Without a job, the options and their purposes are all that there is to show.
     if (advice->job.input.path == NULL) {
         add_options(advice, HAZARD_COMMENTS_ALL, DOCUMENT_SHORTEST, DOCUMENT_VERBOSE, document);
@@ -100,15 +99,14 @@ void advice_add_options(const struct advice *advice, struct document *document)
 
 // --- the whole -----------------------------------------------------------------------------------
 
-static void add_month(const struct advice *advice, struct results_page *page,
+static void add_month(const struct advice *advice, const struct results_style *style,
                       struct document *document)
 {
     if (!advise_has_month(&advice->job) || advice->job.status != ADVISE_OK) {
         return;
     }
     if (advice->rows[ADVICE_AS_WRITTEN].month.runs > 0) {
-        advice_print_months(advice, page);
-        advice_add_page(page, DOCUMENT_SHORTEST, document);
+        advice_add_months(advice, style, document);
     } else if (advice_lacks_history_runs(advice)) {
         document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
                         "There is no monthly estimate, because few starts meet a failure of the "
@@ -126,17 +124,15 @@ static void add_month(const struct advice *advice, struct results_page *page,
     }
 }
 
-static void add_remedies(const struct advice *advice, struct results_page *page,
+static void add_remedies(const struct advice *advice, const struct results_style *style,
                          struct document *document)
 {
     const uint32_t first = document->n_blocks;
 
     if (advice->n_remedies > 0) {
-        advice_print_remedies(advice, FEW_REMEDIES, page);
-        advice_add_page(page, DOCUMENT_SHORT, document);
+        advice_add_remedies(advice, FEW_REMEDIES, style, DOCUMENT_SHORT, document);
         document_limit(document, first, DOCUMENT_ROWS);
-        advice_print_remedies(advice, ADVICE_REMEDIES_MAX, page);
-        advice_add_page(page, DOCUMENT_MEDIUM, document);
+        advice_add_remedies(advice, ADVICE_REMEDIES_MAX, style, DOCUMENT_MEDIUM, document);
     }
 }
 
@@ -190,7 +186,7 @@ void advice_print(const struct advice *advice, const struct advice_write *write,
     results_page_init(&part, &text, &page->style);
     advice_add_answer(advice, advice->job.scenario.name, &document);
     advice_add_failures(advice, DOCUMENT_SHORTEST, &document);
-    add_month(advice, &part, &document);
+    add_month(advice, &page->style, &document);
     advice_add_choices(advice, &document);
     advice_add_decision(advice, &document);
     if (write == NULL || write->status != ADVICE_WRITE_OK) {
@@ -205,13 +201,12 @@ void advice_print(const struct advice *advice, const struct advice_write *write,
     if (write != NULL && write->status == ADVICE_WRITE_OK) {
         hazard_print_verdict(&advice->job.context, &advice->changes, &part);
     }
-    advice_add_page(&part, DOCUMENT_SHORTEST, &document);
+    advice_add_page(&part, &document);
     advice_add_gains(advice, &document);
     advice_add_offers(advice, &document);
-    add_remedies(advice, &part, &document);
+    add_remedies(advice, &page->style, &document);
     if (page->style.verbose && advice->job.input.path != NULL) {
-        advice_print_details(advice, &part);
-        advice_add_page(&part, DOCUMENT_VERBOSE, &document);
+        advice_add_details(advice, &page->style, &document);
     }
     advice_add_notes(advice, &document);
     advice_add_next(write == NULL && can_write(advice), &document);

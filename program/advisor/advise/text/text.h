@@ -38,8 +38,9 @@ void advice_add_decision(const struct advice *advice, struct document *document)
 void advice_add_offers(const struct advice *advice, struct document *document);
 // Appends what each fix gains, if that was measured.
 void advice_add_gains(const struct advice *advice, struct document *document);
-// Prints the monthly totals of the rows that the user can choose between.
-void advice_print_months(const struct advice *advice, struct results_page *page);
+// Appends the monthly totals of the rows that the user can choose between.
+void advice_add_months(const struct advice *advice, const struct results_style *style,
+                       struct document *document);
 // Appends the options to paste.
 void advice_add_options(const struct advice *advice, struct document *document);
 // Appends the labelled lines: remaining risks, other effects, and assumptions.
@@ -47,8 +48,7 @@ void advice_add_notes(const struct advice *advice, struct document *document);
 // Appends the last line, on how to see more.
 void advice_add_next(bool offers_write, struct document *document);
 // Appends the text that was printed on a page of its own, and releases that text.
-void advice_add_page(struct results_page *page, enum document_length from,
-                     struct document *document);
+void advice_add_page(struct results_page *page, struct document *document);
 
 // Whether the shown row clearly adds delay after a type of failure, or is clearly worse in any way.
 bool advice_adds_delay(const struct advice *advice, enum scenario_failure_type type);
@@ -61,10 +61,12 @@ bool advice_is_blocking(const struct advice *advice, const struct hazard_finding
 // Why the costliest type of failure costs so much if it is a loss of TaskManagers, as a clause.
 const char *advice_explain_worker_loss(const struct advice *advice);
 // Appends that reason and a table of the best remedies, of which there must be one.
-void advice_print_remedies(const struct advice *advice, uint32_t rows_max,
-                           struct results_page *page);
+void advice_add_remedies(const struct advice *advice, uint32_t rows_max,
+                         const struct results_style *style, enum document_length from,
+                         struct document *document);
 // Appends the alternatives and the method, for --verbose.
-void advice_print_details(const struct advice *advice, struct results_page *page);
+void advice_add_details(const struct advice *advice, const struct results_style *style,
+                        struct document *document);
 // Appends what was written, and what is left to do by hand. Appends nothing if no file was written
 // because of a problem.
 void advice_print_written(const struct advice *advice, const struct advice_write *write,

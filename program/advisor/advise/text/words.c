@@ -144,7 +144,7 @@ void advice_describe_risk(const struct advice *advice, enum advice_row_id id,
     const enum scenario_failure_type worst = advice_find_largest(advice, id, count);
     const double share = advice_share(advice, id, worst, count);
 
-    advice_begin_sentence(text);
+    results_text_begin_sentence(text);
     if (share > 0) {
         results_text_format(text, "Up to %s of the runs %s.", advice_percent(share).text,
                             count == ADVICE_FAILED ? "fail" : "finish with wrong output");
@@ -164,9 +164,4 @@ uint32_t advice_count_fixes(const struct hazard_report *plan)
         n += finding->hazard != hazard_find("TUNING") && hazard_plan_keeps(plan, &finding->fix);
     }
     return n;
-}
-
-void advice_begin_sentence(struct results_text *text)
-{
-    results_text_add(text, text->size > 0 ? " " : "");
 }

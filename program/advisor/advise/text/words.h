@@ -45,7 +45,5 @@ void advice_describe_risk(const struct advice *advice, enum advice_row_id id,
                           enum advice_count count, struct results_text *text);
 // The number of a plan's fixes, without the tuning.
 uint32_t advice_count_fixes(const struct hazard_report *plan);
-// Appends a space unless the text is empty.
-void advice_begin_sentence(struct results_text *text);
 
 #endif

@@ -7,11 +7,6 @@
 #include "results/recommend/text/text.h"
 #include "util/shown.h"
 
-void table_begin_sentence(struct results_text *text)
-{
-    results_text_add(text, text->size > 0 ? " " : "");
-}
-
 // --- lost work -----------------------------------------------------------------------------------
 
 static enum loss_group group_of(enum model_cause cause)

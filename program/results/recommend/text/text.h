@@ -81,8 +81,6 @@ void tradeoff_describe_values(const struct survey *survey, const struct survey_p
                               struct results_text *text);
 // Appends a change, as in "-22 to -12%", or with `is_brief` as in "-17%" or "unclear".
 void tradeoff_describe_change(const struct claim *claim, bool is_brief, struct results_text *text);
-// Appends a space unless the text is empty.
-void table_begin_sentence(struct results_text *text);
 
 // --- tables (tables.c, timeouts.c) ---------------------------------------------------------------
 

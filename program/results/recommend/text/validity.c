@@ -28,7 +28,7 @@ static void describe_point_bounds(const struct survey_point *point, const char *
                                   struct results_text *text)
 {
     for (uint32_t i = 0; i < point->n_bounds; i++) {
-        table_begin_sentence(text);
+        results_text_begin_sentence(text);
         results_text_format(text, "%s, ", subject);
         results_bound_describe(&point->bounds[i], text);
         results_text_char(text, '.');
@@ -58,7 +58,7 @@ void study_describe_bounds(const struct study *study, struct results_text *text)
         return;
     }
     if (n_tested > 0) {
-        table_begin_sentence(text);
+        results_text_begin_sentence(text);
         results_text_format(text, "%" PRIu32 " of %" PRIu32 " points miss a bound of `expect`.",
                             n_missed, n_points);
     }
@@ -67,7 +67,7 @@ void study_describe_bounds(const struct study *study, struct results_text *text)
     }
     for (uint32_t i = 0; untested != NULL && i < untested->n_bounds; i++) {
         if (untested->bounds[i].state == RESULTS_BOUND_UNTESTED) {
-            table_begin_sentence(text);
+            results_text_begin_sentence(text);
             results_text_format(text, "At %" PRIu32 " of %" PRIu32 " points, ", n_untested,
                                 n_points);
             results_bound_describe(&untested->bounds[i], text);
@@ -116,14 +116,14 @@ static void describe_fault(const struct survey *survey, const struct results_fau
         const struct results_fault_count *count = find_fault(&survey->points[i], first->name);
         if (count != NULL && idle_share(count, idleness) >= least + SAME_SHARE &&
             n++ < POINTS_NAMED_MAX) {
-            table_begin_sentence(text);
+            results_text_begin_sentence(text);
             results_fault_count_describe(count, idleness, text);
             name_point(survey, &survey->points[i], text);
             results_text_char(text, '.');
         }
     }
     if (most < least + SAME_SHARE || least > 0 || n > POINTS_NAMED_MAX) {
-        table_begin_sentence(text);
+        results_text_begin_sentence(text);
         results_text_add(text, n > 0 ? "Over all points, " : "");
         results_fault_count_describe(&total, idleness, text);
         results_text_add(text, n > POINTS_NAMED_MAX ? "; the view v_fault has each point." : ".");
@@ -191,7 +191,7 @@ void study_describe_unused_options(const struct survey *survey, struct results_t
 {
     for (uint32_t a = 0; a < survey->n_axes; a++) {
         if (survey->axes[a].unused != NULL && survey->axes[a].n_values > 1) {
-            table_begin_sentence(text);
+            results_text_begin_sentence(text);
             results_shown(text, survey->axes[a].unused);
         }
     }
