@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "results/statistics/compare.h"
 #include "scenarios/loader/loader.h"
 #include "sim/time_units.h"
 #include "util/allocate.h"
@@ -19,13 +20,11 @@ static int64_t crash_time_ns(const struct results_crash_curve *result, uint32_t 
     return half_ns > NS_PER_S ? at_ns - at_ns % NS_PER_MS : at_ns;
 }
 
-bool campaign_curve_prepare(struct campaign_curve *curve, const char *path,
-                            const struct scenario_overrides *overrides)
+const struct scenario *campaign_curve_prepare(struct campaign_curve *curve, const char *path,
+                                              const struct scenario_overrides *overrides)
 {
     const struct results_crash_curve *result = &curve->result;
 
-    curve->at_ns = util_calloc(result->asked, sizeof(*curve->at_ns));
-    curve->records = util_calloc(result->asked, sizeof(const struct results_record *));
     campaign_many_init(&curve->crashes, result->asked, result->scenario->config.seed, 1);
     curve->crashes.invariants_on = true;
     curve->crashes.branches = true;
@@ -42,34 +41,33 @@ bool campaign_curve_prepare(struct campaign_curve *curve, const char *path,
         curve->crashes.runs[i].twin =
             (struct campaign_twin){.is_known = true, .makespan_ns = result->faultless_ns};
         if (scenario_or_exit(scenario_load(&crash->scenario, path, &timed)) != SCENARIO_OK) {
-            curve->invalid = &crash->scenario;
-            return false;
+            return &crash->scenario;
         }
     }
-    return true;
+    return NULL;
 }
 
 void campaign_curve_collect(struct campaign_curve *curve)
 {
     struct results_crash_curve *result = &curve->result;
 
-    result->at_ns = curve->at_ns;
-    result->records = curve->records;
+    result->at_ns = util_calloc(result->asked, sizeof(*result->at_ns));
+    result->records = util_calloc(result->asked, sizeof(const struct results_record *));
     result->version = RECOUP_VERSION;
-    result->n = 0;
     for (uint32_t i = 0; i < result->asked; i++) {
         const struct campaign_many_run *run = &curve->crashes.runs[i];
 
         if (run->ended || run->failure != NULL) {
-            curve->at_ns[result->n] = crash_time_ns(result, i);
-            curve->records[result->n++] = run->ended ? &run->record : NULL;
+            result->at_ns[result->n] = crash_time_ns(result, i);
+            result->records[result->n++] = run->ended ? &run->record : NULL;
         }
     }
+    results_summarize(result->records, result->n, &result->summary);
 }
 
 void campaign_curve_release(struct campaign_curve *curve)
 {
     campaign_many_release(&curve->crashes);
-    free(curve->at_ns);
-    free(curve->records);
+    free(curve->result.at_ns);
+    free(curve->result.records);
 }

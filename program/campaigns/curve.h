@@ -8,17 +8,14 @@
 #include "results/run/crash_curve.h"
 
 struct campaign_curve {
-    struct results_crash_curve result; // the caller sets scenario, death, faultless_ns and asked
+    struct results_crash_curve result; // the caller sets scenario, failure, faultless_ns and asked
     struct campaign_many crashes;      // one case per point, for campaign_many_execute
-    const struct scenario *invalid;    // the case that did not load, if any
-    int64_t *at_ns;
-    const struct results_record **records;
 };
 
 // Loads the scenario at `path` once per point, with that point's crash as its only fault. Returns
-// false if a case is invalid or memory runs out. Release the curve in either case.
-bool campaign_curve_prepare(struct campaign_curve *curve, const char *path,
-                            const struct scenario_overrides *overrides);
+// the first case that is invalid, or NULL. Release the curve in either case.
+const struct scenario *campaign_curve_prepare(struct campaign_curve *curve, const char *path,
+                                              const struct scenario_overrides *overrides);
 // Completes `result` after execution. Points that an interruption skipped are omitted.
 void campaign_curve_collect(struct campaign_curve *curve);
 // Releases the runs. Accepts a zeroed curve.

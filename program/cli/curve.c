@@ -7,7 +7,6 @@
 #include "cli/many.h"
 #include "cli/output.h"
 #include "results/figures/crash_curve.h"
-#include "results/statistics/compare.h"
 #include "util/allocate.h"
 
 #define POINTS_DEFAULT 40u
@@ -34,7 +33,6 @@ struct curve_command {
     struct scenario own;          // with the faults as written
     struct campaign_many alone;   // the run without faults
     struct campaign_curve curve;
-    struct results_text command;
 };
 
 // Each run gets the failure at a time of its own, so the overrides of the command lose it.
@@ -61,81 +59,58 @@ static int load_own(struct curve_command *c)
     return code;
 }
 
-// The makespan that the crashes are spread over.
+// Finds the duration over which the failures are spread.
 static int run_alone(struct curve_command *c)
 {
     static const char *const sets[] = {"faults=[]"};
-    struct scenario scenario;
-    int64_t makespan = 0;
-    int code;
 
-    code = load_own(c);
-    if (code != CLI_DONE) {
-        return code;
-    }
-    if (scenario_or_exit(scenario_load_with(&scenario, c->shared.arguments->words[0],
-                                            &c->shared.overrides.scenario, sets, 1)) !=
-        SCENARIO_OK) {
-        cli_complain_input(scenario.errors, scenario.n_errors, NULL);
-        code = CLI_USAGE;
-    }
-    if (code == CLI_DONE) {
-        campaign_many_init(&c->alone, 1, scenario.config.seed, 1);
-    }
-    if (code != CLI_DONE) {
-        scenario_release(&scenario);
-        return code;
-    }
-    c->alone.cases[0].scenario = scenario;
+    campaign_many_init(&c->alone, 1, c->own.config.seed, 1);
     c->alone.invariants_on = true;
     c->alone.version = RECOUP_VERSION;
-    cli_signals_watch(&c->shared.signals);
-    code = cli_many_execute(&c->shared, &c->alone);
-    if (code == CLI_DONE) {
-        code = cli_many_check_runs(&c->alone, 0);
-    }
-    if (code == CLI_DONE) {
-        const struct results_record *record = &c->alone.runs[0].record;
+    struct scenario *scenario = &c->alone.cases[0].scenario;
 
-        (void)results_record_cost(record, RESULTS_COST_MAKESPAN, &makespan);
-        c->curve.result.faultless_ns = makespan;
-        if (record->facts.state != MODEL_JOB_FINISHED) {
-            cli_complain("cannot compute a curve, because the job ends as %s even without faults",
-                         model_job_state_name((enum model_job_state)record->facts.state));
-            code = CLI_FAILED;
-        }
+    // The warnings on the scenario have been printed with its own faults.
+    if (scenario_or_exit(scenario_load_with(scenario, c->shared.arguments->words[0],
+                                            &c->shared.overrides.scenario, sets, 1)) !=
+        SCENARIO_OK) {
+        cli_complain_input(scenario->errors, scenario->n_errors, NULL);
+        return CLI_USAGE;
     }
+    cli_signals_watch(&c->shared.signals);
+    int code = cli_many_execute(&c->shared, &c->alone);
+
+    code = code == CLI_DONE ? cli_many_check_runs(&c->alone, 0) : code;
+    const struct results_record *record = &c->alone.runs[0].record;
+
+    if (code == CLI_DONE && record->facts.state != MODEL_JOB_FINISHED) {
+        cli_complain("cannot compute a curve, because the job ends as %s even without faults",
+                     model_job_state_name((enum model_job_state)record->facts.state));
+        return CLI_FAILED;
+    }
+    c->curve.result.faultless_ns = results_crash_curve_cost(record, RESULTS_COST_MAKESPAN);
     return code;
 }
 
 static int run_crashes(struct curve_command *c)
 {
-    int code;
+    const struct scenario *invalid = campaign_curve_prepare(
+        &c->curve, c->shared.arguments->words[0], &c->shared.overrides.scenario);
 
-    if (!campaign_curve_prepare(&c->curve, c->shared.arguments->words[0],
-                                &c->shared.overrides.scenario)) {
-        if (c->curve.invalid != NULL) {
-            cli_complain_input(c->curve.invalid->errors, c->curve.invalid->n_errors, NULL);
-        } else {
-            cli_complain("out of memory");
-        }
+    if (invalid != NULL) {
+        cli_complain_input(invalid->errors, invalid->n_errors, NULL);
         return CLI_OUTSIDE;
     }
-    code = cli_many_execute(&c->shared, &c->curve.crashes);
-    if (code == CLI_DONE) {
-        campaign_curve_collect(&c->curve);
-    }
-    return code;
+    return cli_many_execute(&c->shared, &c->curve.crashes);
 }
 
 static int print(struct curve_command *c)
 {
     struct results_crash_curve curve = c->curve.result;
+    struct results_text command = {0};
     struct cli_screen screen;
 
-    results_summarize(curve.records, curve.n, &curve.summary);
-    cli_command_run(&c->command, c->shared.program, c->shared.arguments);
-    curve.command = results_text_string(&c->command);
+    cli_command_run(&command, c->shared.program, c->shared.arguments);
+    curve.command = results_text_string(&command);
     cli_screen_open(&screen, c->shared.arguments);
     if (screen.is_json) {
         results_crash_curve_json(&curve, &screen.text);
@@ -153,19 +128,20 @@ static int print(struct curve_command *c)
     } else {
         results_crash_curve_report(&curve, &screen.page.style, &screen.text);
     }
+    results_text_release(&command);
     return cli_screen_print(&screen);
 }
 
 static int curve_all(struct curve_command *c)
 {
-    int code = run_alone(c);
+    int code = load_own(c);
 
-    if (code == CLI_DONE) {
-        code = run_crashes(c);
-    }
+    code = code == CLI_DONE ? run_alone(c) : code;
+    code = code == CLI_DONE ? run_crashes(c) : code;
     if (code != CLI_DONE) {
         return code;
     }
+    campaign_curve_collect(&c->curve);
     for (uint32_t i = 0; i < c->curve.result.asked; i++) {
         code = cli_worse(code, cli_many_check_runs(&c->curve.crashes, i));
     }
@@ -191,7 +167,6 @@ static int curve_execute(const struct cli_program *program, const struct cli_arg
     campaign_many_release(&c.alone);
     campaign_curve_release(&c.curve);
     cli_many_release(&c.shared);
-    results_text_release(&c.command);
     return code;
 }
 

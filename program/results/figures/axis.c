@@ -123,15 +123,10 @@ static void scale_y(struct curve *c, double low, double high)
     // The bytes of a snapshot pause of 0 s would flatten those of all other values.
     bool has_extreme = c->metric == SURVEY_BYTES && highest_top >= EXTREME_RATIO_MIN * least;
 
-    if (least > 0 && (are_far_apart || has_extreme)) {
-        if (!figure_scale_logarithmic(&c->y, quantity, least, high)) {
-            results_scale_init(&c->y, quantity, least / 1.3, high * 1.3, true, 6);
-        }
-        if (c->y.logarithmic) {
-            return;
-        }
+    if (least <= 0 || !(are_far_apart || has_extreme) ||
+        !figure_scale_logarithmic(&c->y, quantity, least, high, 6)) {
+        figure_scale_linear(&c->y, quantity, low, high, 6);
     }
-    figure_scale_linear(&c->y, quantity, low, high, 6);
 }
 
 static bool estimate_all(struct curve *c)
@@ -324,64 +319,39 @@ static void draw_series(struct curve *c, uint32_t series)
     free(y);
 }
 
-static void label_series(const struct curve *c, uint32_t series, struct results_text *word)
+// Returns the height of the legend.
+static double draw_legend(const struct curve *c, struct drawing *drawing)
 {
-    results_text_clear(word);
-    figure_name_line(c->lines, series, word);
-}
+    struct drawing_legend legend = {0, 12};
 
-static double legend_height(const struct curve *c)
-{
-    double height = 18;
-    double x = 0;
-    struct results_text word;
-
-    results_text_init(&word);
     for (uint32_t s = 0; has_legend(c) && s < c->n_series; s++) {
-        const char *string;
-        double width;
+        struct results_text word = {0};
 
-        label_series(c, s, &word);
-        string = results_text_string(&word);
-        width = drawing_word_width(string);
-        if (x > 0 && x + width > c->drawing->width) {
-            x = 0;
-            height += 18;
-        }
-        x += width;
+        figure_name_line(c->lines, s, &word);
+        drawing_legend_add(drawing, &legend, s, NULL, results_text_string(&word));
+        results_text_release(&word);
     }
-    results_text_release(&word);
-    return has_legend(c) ? height : 0;
-}
-
-static void draw_legend(const struct curve *c)
-{
-    struct drawing_legend legend;
-    struct results_text word;
-
-    results_text_init(&word);
-    drawing_legend_begin(&legend, 0, 12);
-    for (uint32_t s = 0; has_legend(c) && s < c->n_series; s++) {
-        label_series(c, s, &word);
-        drawing_legend_add(c->drawing, &legend, s, NULL, results_text_string(&word));
-    }
-    results_text_release(&word);
+    return has_legend(c) ? legend.y + 6 : 0;
 }
 
 static void draw(struct curve *c)
 {
     const struct survey_metric_fact *fact = survey_metric_fact(c->metric);
-    double height = (c->drawing->width > 500 ? 300 : 230) + legend_height(c);
+    struct results_text legend = {0};
+    const double legend_height =
+        draw_legend(c, &(struct drawing){.text = &legend, .width = c->drawing->width});
+    double height = (c->drawing->width > 500 ? 300 : 230) + legend_height;
     char label[200];
 
     c->left = 74;
-    c->top = 36 + legend_height(c);
+    c->top = 36 + legend_height;
     c->bottom = height - 46;
     results_scale_span(&c->y, c->bottom, c->top);
     (void)snprintf(label, sizeof(label), "Mean %s against %.60s", fact->title,
                    survey_axis_title(&c->survey->axes[c->axis]));
     drawing_begin(c->drawing, height + (count_name_rows(c) - 1) * NAME_ROW, label);
-    draw_legend(c);
+    results_text_add(c->drawing->text, results_text_string(&legend));
+    results_text_release(&legend);
     (void)snprintf(label, sizeof(label), "%s%s", figure_metric_title(c->lines->survey, c->metric),
                    c->y.logarithmic ? ", log scale" : "");
     drawing_axis_y(c->drawing, &c->y, c->left, c->drawing->width - 18, label);

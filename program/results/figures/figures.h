@@ -91,8 +91,6 @@ void figure_average(const struct survey *survey, const struct figure_cell *cell,
                     enum survey_metric metric, uint32_t *points, struct results_spread *estimate);
 // Appends the labels of a point's marks, or its number if it has none.
 void figure_name_marks(const struct figure_focus *focus, uint32_t point, struct results_text *text);
-// Returns "with fixes" or "without fixes"; NULL if the sweep has none or the point's label says it.
-const char *figure_fixes_phrase(const struct figure_focus *focus, uint32_t point);
 // Appends both.
 void figure_name_point(const struct figure_focus *focus, uint32_t point, struct results_text *text);
 // Returns whether a point has a mark.
@@ -124,12 +122,10 @@ double figure_lines_change(const struct figure_lines *lines, enum survey_metric 
 // Makes a linear scale with about this many ticks, which are round even if all values are 0.
 void figure_scale_linear(struct results_scale *scale, enum results_quantity quantity, double low,
                          double high, uint32_t n_ticks);
-// Makes a logarithmic scale if the values are 2 to 300 times apart. Returns whether it did.
+// Makes a logarithmic scale for positive values. Returns false if they are too close for one.
 bool figure_scale_logarithmic(struct results_scale *scale, enum results_quantity quantity,
-                              double low, double high);
+                              double low, double high, uint32_t n_ticks);
 
-// What the trade-off chart plots against I/O: lost work, or the delay if only that differs.
-enum survey_metric figure_pareto_loss(const struct figure_focus *focus);
 // Lost work against I/O, with the Pareto front and the marked settings.
 bool figure_pareto(struct drawing *drawing, const struct figure_focus *focus,
                    enum survey_metric io);

@@ -186,7 +186,8 @@ bool figure_is_crossed(const struct figure_focus *focus, uint32_t axis, uint32_t
     return is_crossed;
 }
 
-const char *figure_fixes_phrase(const struct figure_focus *focus, uint32_t point)
+// Returns "with fixes" or "without fixes"; NULL if the sweep has none or the point's label says it.
+static const char *figure_fixes_phrase(const struct figure_focus *focus, uint32_t point)
 {
     const struct survey *survey = focus->survey;
     if (focus->current == SURVEY_NONE || focus->fixed == SURVEY_NONE) {

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Logarithmic scales for values that span less than three decades.
+// Logarithmic scales, with several ticks per decade if the values span less than three.
 #include "results/figures/figures.h"
 
 #define LOG_RATIO_MIN 2.0   // of the largest to the smallest value
 #define LOG_RATIO_MAX 300.0 // up to which the axis has several ticks per decade
 
-// results_scale_init needs a wider range.
 bool figure_scale_logarithmic(struct results_scale *scale, enum results_quantity quantity,
-                              double low, double high)
+                              double low, double high, uint32_t n_ticks)
 {
     static const double steps[] = {1, 2, 5, 10, 20, 50, 100, 200, 500};
     static const double time_steps[] = {1, 2, 5, 10, 20};
@@ -18,7 +17,8 @@ bool figure_scale_logarithmic(struct results_scale *scale, enum results_quantity
     double microhour_ns = 3.6e6;
     double unit = is_time ? 1e9 : quantity == RESULTS_QUANTITY_SLOT_TIME ? microhour_ns : 1;
     if (low < unit || high < LOG_RATIO_MIN * low || high > LOG_RATIO_MAX * low) {
-        return false;
+        results_scale_init(scale, quantity, low / 1.3, high * 1.3, true, n_ticks);
+        return scale->logarithmic;
     }
     *scale = (struct results_scale){
         .quantity = quantity, .low = low / 1.3, .high = high * 1.3, .logarithmic = true};

@@ -40,13 +40,8 @@ static bool measure(const struct pareto *chart, enum survey_metric io, enum surv
 static bool try_logarithmic(struct results_scale *scale, enum results_quantity quantity, double low,
                             double high)
 {
-    if (low <= 0 || high < LOG_RATIO_MIN * low) {
-        return false;
-    }
-    if (!figure_scale_logarithmic(scale, quantity, low, high)) {
-        results_scale_init(scale, quantity, low / 1.3, high * 1.3, true, 5);
-    }
-    return scale->logarithmic;
+    return low > 0 && high >= LOG_RATIO_MIN * low &&
+           figure_scale_logarithmic(scale, quantity, low, high, 5);
 }
 
 // A linear axis begins at zero, so that a small difference in I/O looks small.
@@ -81,8 +76,9 @@ static bool is_flat(const struct figure_focus *focus, enum survey_metric metric)
     return high - low <= FIGURE_FLAT_SHARE * high;
 }
 
+// What the trade-off chart plots against I/O: lost work, or the delay if only that differs.
 // A timeout may change only the delay, and would then be one dot.
-enum survey_metric figure_pareto_loss(const struct figure_focus *focus)
+static enum survey_metric figure_pareto_loss(const struct figure_focus *focus)
 {
     return is_flat(focus, SURVEY_LOST_WORK) && !is_flat(focus, SURVEY_DELAY) ? SURVEY_DELAY
                                                                              : SURVEY_LOST_WORK;

@@ -18,9 +18,8 @@ struct settings_builder {
     int code;                      // of SQLite
 };
 
-// Memory that lasts as long as the chart.
-void *settings_allocate(struct settings_builder *builder, size_t size);
-// Copies a text into that memory, and releases it. Returns NULL for an empty one.
+// Copies a text into memory that lasts as long as the chart, and releases it. Returns NULL for an
+// empty one.
 const char *settings_keep(struct settings_builder *builder, struct results_text *text);
 // The point of the whole survey around which the tables of a condition are built.
 const struct survey_point *settings_center(const struct study *study, uint32_t condition);

@@ -4,7 +4,6 @@
 // center in one setting, and are never averaged.
 #include <math.h>
 #include <sqlite3.h>
-#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -20,20 +19,14 @@ struct source { // of the lines of a column
     uint32_t n_lines;
 };
 
-void *settings_allocate(struct settings_builder *builder, size_t size)
-{
-    void *memory = sim_arena_alloc(&builder->chart->arena, size, _Alignof(max_align_t));
-    if (memory == NULL) {
-        util_out_of_memory();
-    }
-    return memory;
-}
-
 const char *settings_keep(struct settings_builder *builder, struct results_text *text)
 {
     char *copy = NULL;
     if (text->size > 0) {
-        copy = settings_allocate(builder, text->size + 1);
+        copy = sim_arena_alloc(&builder->chart->arena, text->size + 1, 1);
+        if (copy == NULL) {
+            util_out_of_memory();
+        }
         memcpy(copy, results_text_string(text), text->size + 1);
     }
     results_text_release(text);

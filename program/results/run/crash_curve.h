@@ -8,12 +8,12 @@
 #include "results/run/many.h"
 #include "scenarios/loader/failure.h"
 
-struct results_crash_curve { // everything here is borrowed
+struct results_crash_curve {                     // campaigns/curve.h fills it, and owns its arrays
     const struct scenario *scenario;             // with its own faults
     struct scenario_failure failure;             // without a time
     int64_t faultless_ns;                        // makespan without faults
-    const int64_t *at_ns;                        // moments of the crashes, ascending
-    const struct results_record *const *records; // a run per crash, NULL where there is none
+    int64_t *at_ns;                              // moments of the crashes, ascending
+    const struct results_record **records;       // a run per crash, NULL where there is none
     uint32_t n;                                  // crashes that were made
     uint32_t asked;                              // more than `n` after an interruption
     struct results_summary summary;              // of `records`

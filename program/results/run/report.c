@@ -23,11 +23,6 @@
 #define REPORT_VALUE_COLUMNS 20u // of an assumed value; a longer one is left to `recoup lint`
 #define REPORT_NAMES_MAX 8u      // of one list
 
-const char *results_report_dot(const struct results_page *page)
-{
-    return page->style.utf8 ? " \xc2\xb7 " : ", ";
-}
-
 void results_report_plural(struct results_text *text, uint64_t count, const char *noun)
 {
     char number[RESULTS_UNITS_SIZE];

@@ -26,8 +26,6 @@ void results_report_plural(struct results_text *text, uint64_t count, const char
 const char *results_profile_warning(const struct scenario *scenario);
 // A phase of an outage in words: "leader election".
 const char *results_report_phase(enum model_phase phase);
-// Between two facts of one line.
-const char *results_report_dot(const struct results_page *page);
 // One wrapped paragraph behind a label.
 void results_report_paragraph(struct results_page *page, const char *label,
                               enum results_color color, struct results_text *words);

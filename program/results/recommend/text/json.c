@@ -214,12 +214,3 @@ void study_members_json(const struct study *study, struct results_json *json)
     results_json_end_array(json);
     study_validity_json(survey, json);
 }
-
-void study_json(const struct study *study, struct results_text *text)
-{
-    struct results_json json;
-
-    results_json_begin(&json, text);
-    study_members_json(study, &json);
-    results_json_end(&json);
-}

@@ -344,7 +344,8 @@ void study_describe_staleness(const struct survey *survey, struct results_text *
     }
 }
 
-void study_add_warnings(const struct study *study, struct document *document)
+// Appends a warning for each reason to distrust the result, such as missing runs.
+static void study_add_warnings(const struct study *study, struct document *document)
 {
     const struct survey *survey = study->survey;
     const struct tradeoff *t = &study->tradeoffs[study->shown];

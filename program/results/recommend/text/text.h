@@ -23,8 +23,6 @@ void study_describe_answer(const struct study *study, struct results_text *text)
 void study_describe_advised_effect(const struct study *study, struct results_text *text);
 // Appends a sentence on why the shown condition has no best row to take.
 void study_describe_untuned(const struct study *study, struct results_text *text);
-// Appends a warning for each reason to distrust the result, such as missing runs.
-void study_add_warnings(const struct study *study, struct document *document);
 // Appends a sentence if the runs come from an earlier model, other sources or other files.
 void study_describe_staleness(const struct survey *survey, struct results_text *text);
 // Appends the command that gives the options for the shown condition, unless the sweep has them.
@@ -123,7 +121,5 @@ void study_row_json(const struct study *study, uint32_t point, struct results_js
 void study_result_json(const struct study *study, struct results_json *json);
 // Writes the screen as the members of an object; see docs/results.md. An objective writes "best".
 void study_members_json(const struct study *study, struct results_json *json);
-// Appends them as one JSON object.
-void study_json(const struct study *study, struct results_text *text);
 
 #endif
