@@ -49,7 +49,7 @@ class OwnJobs(Case):
         self.assertEqual(plan_of(without_comments(verbose)),
                          plan_of(without_comments(self.user.run(*advise).stdout)))
         wording.check('The details have alternatives',
-                      wording.sentence(verbose, 'Option', 'Shorten the heartbeat'))
+                      wording.sentence(verbose, 'Shorten the heartbeat'))
 
     def test_check_fails_when_the_cluster_shrinks(self):
         self.user.run('advise', 'demo/etl.yaml', '--no-tune', '--write')

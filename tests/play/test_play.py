@@ -117,7 +117,6 @@ class Play(unittest.TestCase):
         job = ['scenarios/defaults.yaml', '--set', 'cluster.workers=6']
         screen = subprocess.run([self.recoup, 'advise', *job], check=True, text=True,
                                 capture_output=True, cwd=self.source).stdout
-        screen = screen.split('Alternatives')[0]
         self.page('defaults', *job[1:])
         page = self.browser.run('return document.getElementById("take-part").innerText')
         option = re.compile(r'^ *([a-z][\w-]*\.[\w.-]+: .*|# recoup: .*)', re.MULTILINE)
