@@ -407,9 +407,10 @@ static void add_notes(struct campaign_check_report *const *shown, uint32_t n,
         is_needed[MARKED_ENTRY] |= shown[i]->trend.has_marked_entry;
     }
     if (is_needed[SAMPLE]) {
-        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, "Lost work and delay follow a JobManager crash, and TM loss is the "
-                                "work lost with a TaskManager. I/O is that without a failure. Bad "
-                                "runs are of all failure types.");
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
+                        "Lost work and delay follow a JobManager crash, and TM loss is the work "
+                        "lost with a TaskManager. I/O is that without a failure. Bad runs are of "
+                        "all failure types.");
     }
     if (is_needed[OTHER_KIND]) {
         document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
