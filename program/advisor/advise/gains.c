@@ -11,8 +11,7 @@ static struct choice_cell count_runs(const struct advise_trial *trial)
     struct choice_cell cell = {0};
 
     for (const struct results_observation *run = runs->runs; run < runs->runs + runs->n; run++) {
-        choice_count(&cell, run->outcome, run->cause, run->has_wrong_output, run->lacks_rows,
-                     false);
+        choice_count(&cell, run, false);
     }
     return cell;
 }

@@ -84,8 +84,7 @@ static void count_cells(const struct advice *advice, const struct advise_trials 
             for (const struct results_observation *run = runs->runs; run < runs->runs + runs->n;
                  run++) {
                 if (counting == ALL_RUNS || (type != NONE && !is_spared(advice, type, run))) {
-                    choice_count(&cells[type], run->outcome, run->cause, run->has_wrong_output,
-                                 run->lacks_rows, counting == FOR_CHOICE_WITH_DUPLICATES);
+                    choice_count(&cells[type], run, counting == FOR_CHOICE_WITH_DUPLICATES);
                 }
             }
         }

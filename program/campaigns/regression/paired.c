@@ -341,7 +341,7 @@ static void compare_as(const struct campaign_paired *paired,
         runs[i] = observe_as(&type->after[i], (enum model_outcome)before, wrong);
         runs[n + i] = observe_as(&type->after[i], type->after[i].outcome, wrong);
     }
-    results_compare_runs_with(runs, n, runs + n, n, RESULTS_STUDENT, RESULTS_COMPARE_ALL,
+    results_compare_runs_with(runs, n, runs + n, n, RESULTS_STUDENT, RESULTS_COMPARE_OUTCOMES,
                               comparison);
     free(runs);
 }

@@ -157,19 +157,14 @@ int64_t results_record_lost_ns(const struct results_record *record, uint32_t cau
     return ns;
 }
 
-enum model_outcome results_run_outcome(const struct results_run *run)
-{
-    return model_result_outcome(run->result);
-}
-
 bool results_run_effective_delay(const struct results_run *run, int64_t *delay_ns)
 {
     *delay_ns = 0;
     if (!run->faultless_known) {
         return false;
     }
-    *delay_ns = model_effective_delay_ns(results_run_outcome(run), run->result->makespan_ns,
-                                         run->faultless_makespan_ns);
+    *delay_ns = model_effective_delay_ns(model_result_outcome(run->result),
+                                         run->result->makespan_ns, run->faultless_makespan_ns);
     return true;
 }
 

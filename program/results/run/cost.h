@@ -67,9 +67,8 @@ bool results_record_cost(const struct results_record *record, enum results_cost 
 int64_t results_record_lost_ns(const struct results_record *record, uint32_t cause,
                                uint64_t *attempts);
 
-// Returns the outcome of a run that is still in memory.
-enum model_outcome results_run_outcome(const struct results_run *run);
-// Gets its effective delay. Returns false if the fault-free duration is unknown.
+// Gets the effective delay of a run that is still in memory. Returns false if the fault-free
+// duration is unknown.
 bool results_run_effective_delay(const struct results_run *run, int64_t *delay_ns);
 
 // The number of runs with each outcome. Zero-initialize it.

@@ -23,7 +23,7 @@ struct results_outcomes results_outcomes_of_run(const struct results_run *run)
     int64_t faultless_ns = run->faultless_known ? run->faultless_makespan_ns : 0;
     struct results_outcomes outcomes = {0};
 
-    results_outcomes_add(&outcomes, results_run_outcome(run), cause);
+    results_outcomes_add(&outcomes, model_result_outcome(run->result), cause);
     outcomes.has_early_cut = results_is_cut_early(cause, run->result->makespan_ns, faultless_ns);
     return outcomes;
 }

@@ -222,6 +222,28 @@ void results_difference_of_samples(const int64_t *baseline, size_t n_baseline,
 
 enum side { BASELINE, CANDIDATE, SIDES };
 
+// A cost, or with `least` above FINISHED the outcomes that are at least as severe.
+struct measure {
+    enum results_cost cost;
+    unsigned filter;
+    enum model_outcome least;
+    bool counts_leftovers; // the wrong output of a failed run counts too
+};
+
+static bool has_value(const struct results_observation *run, struct measure measure)
+{
+    return measure.least != MODEL_OUTCOME_FINISHED ||
+           results_has_cost(run, measure.cost, measure.filter);
+}
+
+static int64_t value_of(const struct results_observation *run, struct measure measure)
+{
+    if (measure.least == MODEL_OUTCOME_FINISHED) {
+        return run->costs[measure.cost];
+    }
+    return run->outcome >= measure.least || (measure.counts_leftovers && run->has_wrong_output);
+}
+
 struct pairing {
     bool is_paired; // runs with the same index then have the same seed
     const struct results_observation **runs[SIDES];
@@ -308,18 +330,18 @@ static struct results_difference compare_values(const struct pairing *p, enum re
     return difference;
 }
 
-// A pair counts only if both runs have the cost.
-static void take_cost(struct pairing *p, enum results_cost cost, unsigned filter)
+// A pair counts only if both runs have a value.
+static void take_values(struct pairing *p, struct measure measure)
 {
     for (int side = 0; side < SIDES; side++) {
         p->n_values[side] = 0;
         for (size_t i = 0; i < p->n[side]; i++) {
             const struct results_observation *run = p->runs[side][i];
 
-            if (results_has_cost(run, cost, filter) &&
-                (!p->is_paired || results_has_cost(p->runs[1 - side][i], cost, filter))) {
+            if (has_value(run, measure) &&
+                (!p->is_paired || has_value(p->runs[1 - side][i], measure))) {
                 p->positions[p->n_values[side]] = run->position;
-                p->values[side][p->n_values[side]++] = run->costs[cost];
+                p->values[side][p->n_values[side]++] = value_of(run, measure);
             }
         }
     }
@@ -328,24 +350,14 @@ static void take_cost(struct pairing *p, enum results_cost cost, unsigned filter
 static void compare_outcomes(struct pairing *p, enum model_outcome least, bool counts_leftovers,
                              struct results_shift *shift)
 {
-    uint32_t counts[SIDES] = {0, 0};
-
+    take_values(p, (struct measure){.least = least, .counts_leftovers = counts_leftovers});
+    shift->n_before = (uint32_t)p->n[BASELINE];
+    shift->n_after = (uint32_t)p->n[CANDIDATE];
     for (int side = 0; side < SIDES; side++) {
         for (size_t i = 0; i < p->n[side]; i++) {
-            const struct results_observation *run = p->runs[side][i];
-            const bool is_counted =
-                run->outcome >= least || (counts_leftovers && run->has_wrong_output);
-
-            p->values[side][i] = is_counted;
-            p->positions[i] = run->position;
-            counts[side] += is_counted;
+            *(side == BASELINE ? &shift->before : &shift->after) += (uint32_t)p->values[side][i];
         }
-        p->n_values[side] = p->n[side];
     }
-    *shift = (struct results_shift){.before = counts[BASELINE],
-                                    .after = counts[CANDIDATE],
-                                    .n_before = (uint32_t)p->n[BASELINE],
-                                    .n_after = (uint32_t)p->n[CANDIDATE]};
     // This interval is only a test against zero, and such a test needs no correction.
     shift->share = compare_values(p, RESULTS_STUDENT);
     for (size_t i = 0; p->is_paired && i < p->n[BASELINE]; i++) {
@@ -388,7 +400,7 @@ void results_compare_runs_with(const struct results_observation *baseline, size_
     }
     for (enum results_cost cost = 0; cost < RESULTS_COST_COUNT; cost++) {
         if ((parts & RESULTS_COMPARE_COST(cost)) != 0) {
-            take_cost(&p, cost, 0);
+            take_values(&p, (struct measure){.cost = cost});
             comparison->costs[cost] = compare_values(&p, method);
         }
     }
@@ -403,12 +415,119 @@ struct results_spread results_summarize_pairs(const struct results_observation *
 {
     struct pairing p = pair(baseline, n_baseline, candidate, n_candidate);
 
-    take_cost(&p, cost, filter);
+    take_values(&p, (struct measure){.cost = cost, .filter = filter});
     const struct results_spread spread =
         spread_of_pairs(p.values[BASELINE], p.values[CANDIDATE], if_stratified(p.positions),
                         p.is_paired ? p.n_values[BASELINE] : 0, RESULTS_SATTERTHWAITE);
     release_pairing(&p);
     return spread;
+}
+
+// --- many jobs -----------------------------------------------------------------------------------
+
+// Comparisons take integers, so a weighted share of outcomes is passed in millionths.
+#define SHARE_SCALE 1e6
+
+// Jobs share their seeds and are therefore not independent. Each seed gives one weighted pair.
+struct jobs {
+    const struct results_cell *baseline, *candidate;
+    uint32_t n;
+    size_t n_seeds;
+};
+
+static struct results_difference weigh(const struct jobs *jobs, struct measure measure)
+{
+    const bool is_share = measure.least != MODEL_OUTCOME_FINISHED;
+    const double scale = is_share ? SHARE_SCALE : 1;
+    int64_t *before = util_calloc(2 * jobs->n_seeds + 1, sizeof(*before));
+    int64_t *after = before + jobs->n_seeds;
+    uint32_t *positions = util_calloc(jobs->n_seeds + 1, sizeof(*positions));
+    struct results_difference difference;
+    size_t n = 0;
+
+    for (size_t seed = 0; seed < jobs->n_seeds; seed++) {
+        double total = 0;
+        double means[SIDES] = {0, 0};
+
+        for (uint32_t job = 0; job < jobs->n; job++) {
+            const struct results_cell *a = &jobs->baseline[job];
+            const struct results_cell *b = &jobs->candidate[job];
+
+            if (seed < a->n && seed < b->n && has_value(&a->runs[seed], measure) &&
+                has_value(&b->runs[seed], measure)) {
+                const double weight = fmax(1, (double)a->runs[seed].costs[RESULTS_COST_FAULTLESS]);
+
+                total += weight;
+                means[BASELINE] +=
+                    weight / total *
+                    (scale * (double)value_of(&a->runs[seed], measure) - means[BASELINE]);
+                means[CANDIDATE] +=
+                    weight / total *
+                    (scale * (double)value_of(&b->runs[seed], measure) - means[CANDIDATE]);
+                positions[n] = a->runs[seed].position;
+            }
+        }
+        before[n] = llround(means[BASELINE]);
+        after[n] = llround(means[CANDIDATE]);
+        n += total > 0;
+    }
+    results_difference_of(before, after, positions, n,
+                          is_share ? RESULTS_STUDENT : RESULTS_SATTERTHWAITE, &difference);
+    difference.baseline_mean /= scale;
+    difference.mean /= scale;
+    difference.sd /= scale;
+    difference.interval.low /= scale;
+    difference.interval.high /= scale;
+    free(before);
+    free(positions);
+    return difference;
+}
+
+static struct results_shift weigh_outcomes(const struct jobs *jobs, enum model_outcome least)
+{
+    struct results_shift sum = {.share = weigh(jobs, (struct measure){.least = least})};
+
+    for (uint32_t job = 0; job < jobs->n; job++) {
+        struct pairing p = pair(jobs->baseline[job].runs, jobs->baseline[job].n,
+                                jobs->candidate[job].runs, jobs->candidate[job].n);
+        struct results_shift shift = {0};
+
+        compare_outcomes(&p, least, false, &shift);
+        sum.before += shift.before;
+        sum.after += shift.after;
+        sum.added += shift.added;
+        sum.removed += shift.removed;
+        release_pairing(&p);
+    }
+    return sum;
+}
+
+void results_compare_jobs(const struct results_cell *baseline, const struct results_cell *candidate,
+                          uint32_t n, struct results_comparison *comparison)
+{
+    struct jobs jobs = {baseline, candidate, n, 0};
+    uint32_t n_with_runs = 0;
+    uint32_t last = 0;
+
+    for (uint32_t job = 0; job < n; job++) {
+        n_with_runs += baseline[job].n > 0;
+        last = baseline[job].n > 0 ? job : last;
+    }
+    if (n_with_runs <= 1) {
+        results_compare_runs(baseline[last].runs, baseline[last].n, candidate[last].runs,
+                             candidate[last].n, comparison);
+        return;
+    }
+    jobs.n_seeds = baseline[last].n;
+    *comparison =
+        (struct results_comparison){.pairs = (uint32_t)jobs.n_seeds,
+                                    .is_paired = true,
+                                    .bad = weigh_outcomes(&jobs, MODEL_OUTCOME_FAILED),
+                                    .hung = weigh_outcomes(&jobs, MODEL_OUTCOME_HUNG),
+                                    .wrong = weigh_outcomes(&jobs, MODEL_OUTCOME_WRONG_OUTPUT)};
+    for (enum results_cost cost = 0; cost < RESULTS_COST_COUNT; cost++) {
+        comparison->costs[cost] = weigh(&jobs, (struct measure){.cost = cost});
+    }
 }
 
 // --- verdicts ------------------------------------------------------------------------------------

@@ -98,6 +98,18 @@ struct results_spread results_summarize_pairs(const struct results_observation *
                                               size_t n_candidate, enum results_cost cost,
                                               unsigned filter);
 
+struct results_cell { // the runs of one variant under one condition; borrowed
+    const struct results_observation *runs;
+    size_t n;
+};
+
+// Compares two variants over n jobs, whose runs have the same seeds in the same order. Each job
+// counts in proportion to its duration, as its chance of a failure does. The counts of outcomes are
+// not weighted, so that a bad outcome of a short job cannot be rounded away.
+// `any_wrong` is zero if several jobs have runs.
+void results_compare_jobs(const struct results_cell *baseline, const struct results_cell *candidate,
+                          uint32_t n, struct results_comparison *comparison);
+
 // A gain in time below this is not worth a change for a job of this duration, however clear it is.
 double results_negligible_ns(double duration_ns);
 // No command recommends a change that prolongs the run without a failure by more than this share.

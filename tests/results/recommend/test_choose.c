@@ -6,6 +6,10 @@
 #include "results/recommend/choice/choose.h"
 #include "sim/random.h"
 
+#define WRONG_RUN(how, why, lacks)                                                                 \
+    (&(struct results_observation){                                                                \
+        .outcome = (how), .cause = (why), .has_wrong_output = true, .lacks_rows = (lacks)})
+
 #define RUNS 200u
 #define CELLS 3u
 #define ROWS 6u
@@ -67,10 +71,11 @@ static void one_wrong_run_counts_unless_the_sink_has_caused_it(void **state)
     (void)state;
     add(&t, 0, 0, 1);
     add(&t, 0, 0, 2);
-    choice_count(&t.cells[0][1], MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, true, false,
-                 false);
+    choice_count(&t.cells[0][1],
+                 WRONG_RUN(MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, false), false);
     assert_u64(decide(&t), 0);
-    choice_count(&t.cells[0][2], MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_TWICE, true, false, false);
+    choice_count(&t.cells[0][2], WRONG_RUN(MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_TWICE, false),
+                 false);
     assert_u64(decide(&t), 1);
     assert_int_equal(t.rows[0].step, CHOICE_RARE_WRONG_OUTPUT);
 }
@@ -186,12 +191,12 @@ static void accepted_duplicates_do_not_excuse_missing_rows(void **state)
     struct choice_cell cell = {0};
 
     (void)state;
-    choice_count(&cell, MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, true, false, true);
+    choice_count(&cell, WRONG_RUN(MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, false), true);
     assert_u64(cell.bad, 0);
-    choice_count(&cell, MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, true, true, true);
+    choice_count(&cell, WRONG_RUN(MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, true), true);
     assert_u64(cell.wrong, 1);
     // A failed run that has left rows is both, but one bad run.
-    choice_count(&cell, MODEL_OUTCOME_FAILED, MODEL_ROOT_SINK_TWICE, true, false, false);
+    choice_count(&cell, WRONG_RUN(MODEL_OUTCOME_FAILED, MODEL_ROOT_SINK_TWICE, false), false);
     assert_u64(cell.failed, 1);
     assert_u64(cell.wrong, 2);
     assert_u64(cell.silent, 1);

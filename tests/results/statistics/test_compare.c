@@ -127,6 +127,43 @@ static void independent_runs_get_welchs_interval(void **state)
     assert_true(delay->interval.low < 99.5 && delay->interval.high > 100.5 && delay->clear);
 }
 
+static void a_job_counts_in_proportion_to_its_duration(void **state)
+{
+    struct results_observation runs[4][2];
+    struct results_cell cells[4];
+    struct results_comparison comparison;
+
+    (void)state;
+    cells[0] = (struct results_cell){runs[0], observe("..", 0, 100, runs[0])};
+    cells[1] = (struct results_cell){runs[1], observe("..", 0, 100, runs[1])};
+    cells[2] = (struct results_cell){runs[2], observe("ff", 0, 500, runs[2])};
+    cells[3] = (struct results_cell){runs[3], observe("..", 0, 100, runs[3])};
+    for (size_t seed = 0; seed < 2; seed++) {
+        runs[0][seed].costs[RESULTS_COST_FAULTLESS] = 1000;
+        runs[1][seed].costs[RESULTS_COST_FAULTLESS] = 3000;
+    }
+    results_compare_jobs(cells, cells + 2, 2, &comparison);
+    assert_true(fabs(comparison.costs[RESULTS_COST_EFFECTIVE_DELAY].mean - 100) < 1e-9);
+    assert_true(fabs(comparison.bad.share.mean - 0.25) < 1e-9);
+    assert_u64(comparison.bad.added, 2);
+}
+
+static void a_filter_must_select_both_runs_of_a_pair(void **state)
+{
+    struct results_observation before[4];
+    struct results_observation after[4];
+    const enum results_cost cost = RESULTS_COST_EFFECTIVE_DELAY;
+    const size_t n = observe("h...", 0, 100, before);
+
+    (void)state;
+    assert_u64(observe(".h.f", 0, 150, after), n);
+    assert_u64(results_summarize_cost(after, n, cost, RESULTS_NOT_HUNG).n, 3);
+    const struct results_spread pairs =
+        results_summarize_pairs(before, n, after, n, cost, RESULTS_NOT_HUNG);
+    assert_u64(pairs.n, 2);
+    assert_int_equal(pairs.max, 50);
+}
+
 int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
@@ -136,6 +173,8 @@ int main(int argc, char **argv)
         cmocka_unit_test(wrong_output_is_never_a_rescue),
         cmocka_unit_test(runs_are_paired_by_seed),
         cmocka_unit_test(independent_runs_get_welchs_interval),
+        cmocka_unit_test(a_job_counts_in_proportion_to_its_duration),
+        cmocka_unit_test(a_filter_must_select_both_runs_of_a_pair),
     };
 
     return check_main(argc, argv, "results_compare", tests);

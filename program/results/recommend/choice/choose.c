@@ -14,17 +14,18 @@
 // The cells share their seeds, so their mean varies more than that of independent ones.
 #define CLOSE_ERRORS 3
 
-void choice_count(struct choice_cell *cell, enum model_outcome outcome, enum model_root_cause cause,
-                  bool has_wrong_output, bool lacks_rows, bool accepts_duplicates)
+void choice_count(struct choice_cell *cell, const struct results_observation *run,
+                  bool accepts_duplicates)
 {
-    const bool has_failed = outcome == MODEL_OUTCOME_FAILED || outcome == MODEL_OUTCOME_HUNG;
-    const bool is_wrong = has_wrong_output && (lacks_rows || !accepts_duplicates);
+    const bool has_failed = !results_has_finished(run);
+    const bool is_wrong = run->has_wrong_output && (run->lacks_rows || !accepts_duplicates);
 
     cell->runs++;
     cell->failed += has_failed;
     cell->wrong += is_wrong;
     cell->silent += is_wrong && !has_failed;
-    cell->other += is_wrong && !has_failed && (lacks_rows || cause != MODEL_ROOT_SINK_TWICE);
+    cell->other +=
+        is_wrong && !has_failed && (run->lacks_rows || run->cause != MODEL_ROOT_SINK_TWICE);
     cell->bad += has_failed || is_wrong;
 }
 

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "models/outcome.h"
+#include "results/run/observation.h"
 
 #define CHOICE_NONE UINT32_MAX
 
@@ -58,8 +58,8 @@ struct choice_row {
 };
 
 // Counts a run. Wrong output that lacks no rows does not count if the user accepts duplicates.
-void choice_count(struct choice_cell *cell, enum model_outcome outcome, enum model_root_cause cause,
-                  bool has_wrong_output, bool lacks_rows, bool accepts_duplicates);
+void choice_count(struct choice_cell *cell, const struct results_observation *run,
+                  bool accepts_duplicates);
 // The share of a cell's runs that a count of it makes up; 0 without runs.
 double choice_share(const struct choice_cell *cell, uint32_t count);
 // The shares of a row's cells; 0 without runs.

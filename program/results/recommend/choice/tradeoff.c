@@ -17,13 +17,6 @@
 
 // --- points as rows ------------------------------------------------------------------------------
 
-static void count_run(struct choice_cell *cell, const struct results_observation *run,
-                      bool accepts_duplicates)
-{
-    choice_count(cell, run->outcome, run->cause, run->has_wrong_output, run->lacks_rows,
-                 accepts_duplicates);
-}
-
 // Most starts in a history meet no failure, and would make every risk look small.
 static struct choice_cell count_for_choice(const struct survey *survey,
                                            const struct survey_point *point)
@@ -34,7 +27,7 @@ static struct choice_cell count_for_choice(const struct survey *survey,
          run++) {
         if (point->faults.hits.runs == 0 || run->is_hit || run->has_failover ||
             run->outcome != MODEL_OUTCOME_FINISHED) {
-            count_run(&cell, run, survey->accepts_duplicates);
+            choice_count(&cell, run, survey->accepts_duplicates);
         }
     }
     return cell;
@@ -67,7 +60,7 @@ struct choice_cell tradeoff_count(const struct survey_point *point)
 
     for (uint32_t m = 0; m < count_parts(point); m++) {
         for (uint32_t i = 0; i < part_of(point, m)->n_runs; i++) {
-            count_run(&cell, &part_of(point, m)->runs[i], false);
+            choice_count(&cell, &part_of(point, m)->runs[i], false);
         }
     }
     return cell;
