@@ -5,6 +5,7 @@
 // and `lost_work` and are no part of any content hash. The runs are read once, into a matrix.
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "models/strata.h"
 #include "results/database/definition.h"
@@ -16,7 +17,7 @@
 #include "util/allocate.h"
 
 // The columns of runs_query. Those of the metrics follow.
-enum column { HAS_FAILOVER, IS_CENSORED, STRATIFIED_SEED, METRICS };
+enum column { ID, HAS_FAILOVER, IS_CENSORED, STRATIFIED_SEED, METRICS };
 
 struct matrix {
     size_t n_runs, n_columns;
@@ -27,7 +28,8 @@ struct matrix {
 
 static void runs_query(struct results_text *sql)
 {
-    results_text_add(sql, "SELECT job_failovers > 0, state = 'TIMEOUT', (SELECT run.seed FROM sweep"
+    results_text_add(sql, "SELECT id, job_failovers > 0, state = 'TIMEOUT',"
+                          " (SELECT run.seed FROM sweep"
                           " WHERE id = (SELECT sweep_id FROM point WHERE id = ?1)"
                           " AND history_failures IS NULL AND " RESULTS_SWEEP_IS_STRATIFIED_SQL ")");
     for (uint32_t i = 0; i < scenario_metric_count(); i++) {
@@ -38,8 +40,10 @@ static void runs_query(struct results_text *sql)
             metric->id == MODEL_METRIC_job_outage_ns) {
             // A failed job seems short, and the outage of a hung one lasts until the time limit.
             results_text_format(sql, "iif(state = 'FINISHED', %s, NULL)", metric->column);
-        } else {
+        } else if (metric->column != NULL) {
             results_metric_sql(metric, sql);
+        } else {
+            results_text_add(sql, "0"); // until read_causes adds to it
         }
     }
     results_text_add(sql, " FROM run WHERE point_id = ?1 ORDER BY id");
@@ -57,6 +61,34 @@ static void read_runs(struct results_database *database, int64_t point, struct m
             m->cells[run * m->n_columns + i] =
                 (struct results_value){sqlite3_column_type(s.statement, (int)i) == SQLITE_NULL,
                                        sqlite3_column_int64(s.statement, (int)i)};
+        }
+    }
+    results_statement_release(&s);
+}
+
+// A subquery for each cause would slow a merge down. Both queries are in the order of the runs'
+// ids, so one walk over both finds each run.
+static void read_causes(struct results_database *database, int64_t point, struct matrix *m)
+{
+    struct results_statement s =
+        RESULTS_PREPARE(database,
+                        "SELECT run_id, 'lost-work.' || cause, ns FROM lost_work WHERE run_id IN"
+                        " (SELECT id FROM run WHERE point_id = ?1) ORDER BY run_id",
+                        point);
+    struct results_value *row = m->cells;
+    const struct results_value *end = m->cells + m->n_runs * m->n_columns;
+
+    while (results_statement_row(&s)) {
+        while (row < end && row[ID].value < sqlite3_column_int64(s.statement, 0)) {
+            row += m->n_columns;
+        }
+        for (uint32_t i = 0; row < end && i < scenario_metric_count(); i++) {
+            const struct model_metric *metric = scenario_metric_at(i);
+
+            if (metric->column == NULL &&
+                strcmp(metric->name, results_column_text(s.statement, 1)) == 0) {
+                row[METRICS + i].value += sqlite3_column_int64(s.statement, 2);
+            }
         }
     }
     results_statement_release(&s);
@@ -114,6 +146,7 @@ int results_database_summarize(struct results_database *database, int64_t point)
 
     RESULTS_QUERY(database, "DELETE FROM summary WHERE point_id = ?", point);
     read_runs(database, point, &m);
+    read_causes(database, point, &m);
     struct results_statement s = RESULTS_PREPARE(
         database, "INSERT INTO summary VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
     for (uint32_t i = 0; i < scenario_metric_count(); i++) {
