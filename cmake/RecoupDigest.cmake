@@ -20,7 +20,7 @@ if(CMAKE_SCRIPT_MODE_FILE)
         campaigns/cache campaigns/executor
         campaigns/experiment campaigns/many campaigns/single campaigns/trunk campaigns/sweep/work
         results/run/columns results/run/cost results/run/cut_off results/run/record
-        results/run/observation results/database/trials)
+        results/run/observation results/database/cells)
     set(names "")
     foreach(pattern IN LISTS patterns)
         root_of(${pattern} root)

@@ -79,14 +79,51 @@ static uint32_t find_point(const struct advice *advice, const struct tradeoff *t
     return advice->is_tuned && advice->n_tunings == 0 ? t->best : t->survey->fixed;
 }
 
+static uint32_t find_similar_point(const struct advice *advice, const struct tradeoff *t)
+{
+    if (advice_has_tuning(advice)) {
+        return advice->tunings[advice->tuning].point;
+    }
+    return t->survey->fixed != SURVEY_NONE ? t->survey->fixed : t->center;
+}
+
+static void list_cells(const struct advice *advice, struct results_text *text)
+{
+    struct results_json json;
+
+    results_json_begin(&json, text);
+    for (enum advice_row_id id = 0; id < ADVICE_ROWS; id++) {
+        results_json_put_array(&json, advice_row_name(id));
+        for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+            const struct results_runs *runs =
+                advise_trial_runs(advice->rows[id].trials.of[type], 0);
+
+            if (runs->n > 0) {
+                results_json_object(&json);
+                results_json_put_i64(&json, "id", runs->cell);
+                results_json_put_u64(&json, "runs", runs->n);
+                results_json_end_object(&json);
+            }
+        }
+        results_json_end_array(&json);
+    }
+    results_json_end(&json);
+}
+
 static void describe(const struct advice *advice, const struct tradeoff *t,
                      struct sweep_advice *answer)
 {
     const uint32_t point = find_point(advice, t);
+    const bool has_failure =
+        t->setup.failure < SCENARIO_FAILURE_COUNT && advice_has_type(advice, t->setup.failure);
 
     *answer = (struct sweep_advice){
         .status = advice_status(advice),
-        .point = point != SURVEY_NONE ? util_strdup(t->survey->points[point].stored_label) : NULL};
+        .point = point != SURVEY_NONE ? util_strdup(t->survey->points[point].stored_label) : NULL,
+        .similar_point = t->survey->points[find_similar_point(advice, t)].stored_label,
+        .failure =
+            scenario_failure_info(has_failure ? t->setup.failure : SCENARIO_FAILURE_KILLED)->word};
+    list_cells(advice, &answer->cells);
     answer->n_leading = advice_add_summary(advice, &answer->screen);
     advice_sweep_json(advice, &answer->json);
 }

@@ -6,22 +6,13 @@
 #include "sim/assert.h"
 #include "util/allocate.h"
 
-static bool has_same_sets(const struct campaign_trial *a, const struct campaign_trial *b)
-{
-    uint32_t i = 0;
-    while (i < a->n_sets && i < b->n_sets && strcmp(a->sets[i], b->sets[i]) == 0) {
-        i++;
-    }
-    return i == a->n_sets && i == b->n_sets;
-}
-
 static int load_trial(const struct campaign_experiment *experiment, uint32_t index,
                       struct scenario *scenario)
 {
-    const struct campaign_trial *trial = &experiment->trials[index];
     struct scenario_overrides overrides = *experiment->overrides;
-    overrides.failure = &trial->failure;
-    return scenario_load_with(scenario, experiment->path, &overrides, trial->sets, trial->n_sets);
+    overrides.failure = &experiment->failures[index];
+    return scenario_load_with(scenario, experiment->path, &overrides, experiment->sets,
+                              experiment->n_sets);
 }
 
 // Loading a scenario takes about as long as simulating it. A sequence therefore copies the faults
@@ -59,13 +50,12 @@ static void lend(const struct scenario *lender, const struct scenario_failure *f
 static int load_sequences(struct campaign_many *many, const struct campaign_experiment *experiment,
                           struct scenario **invalid)
 {
-    SIM_ASSERT(experiment->n_trials == 1);
+    SIM_ASSERT(experiment->n_failures == 1);
     campaign_many_init(many, experiment->n_sequences, 0, 1);
     *invalid = &many->lender;
     int status = load_trial(experiment, 0, &many->lender);
     for (uint32_t i = 0; status == SCENARIO_OK && i < experiment->n_sequences; i++) {
-        lend(&many->lender, &experiment->trials[0].failure, &experiment->sequences[i],
-             &many->cases[i]);
+        lend(&many->lender, experiment->failures, &experiment->sequences[i], &many->cases[i]);
         int64_t faultless_ns = experiment->sequences[i].faultless_ns;
         many->runs[i].twin =
             (struct campaign_twin){.is_known = faultless_ns > 0, .makespan_ns = faultless_ns};
@@ -76,17 +66,16 @@ static int load_sequences(struct campaign_many *many, const struct campaign_expe
 static int load_trials(struct campaign_many *many, const struct campaign_experiment *experiment,
                        struct scenario **invalid)
 {
-    campaign_many_init(many, experiment->n_trials, 0, experiment->runs);
-    for (uint32_t i = 0; i < experiment->n_trials; i++) {
-        const struct campaign_trial *trial = &experiment->trials[i];
+    campaign_many_init(many, experiment->n_failures, 0, experiment->runs);
+    for (uint32_t i = 0; i < experiment->n_failures; i++) {
         *invalid = &many->cases[i].scenario;
         int status = load_trial(experiment, i, *invalid);
         if (status != SCENARIO_OK) {
             return status;
         }
-        many->cases[i].has_own_faults = trial->failure.type == SCENARIO_FAILURE_SCENARIO;
-        many->cases[i].is_usual_run = trial->failure.type == SCENARIO_FAILURE_NONE;
-        many->cases[i].differs_only_in_failure = i > 0 && has_same_sets(trial, trial - 1);
+        many->cases[i].has_own_faults = experiment->failures[i].type == SCENARIO_FAILURE_SCENARIO;
+        many->cases[i].is_usual_run = experiment->failures[i].type == SCENARIO_FAILURE_NONE;
+        many->cases[i].differs_only_in_failure = i > 0;
     }
     campaign_many_stratify(many, many->cases[0].scenario.config.seed);
     return SCENARIO_OK;
@@ -96,7 +85,7 @@ int campaign_experiment_load(struct campaign_many *many,
                              const struct campaign_experiment *experiment,
                              struct scenario **invalid)
 {
-    SIM_ASSERT(experiment->n_trials > 0);
+    SIM_ASSERT(experiment->n_failures > 0);
     int status = experiment->sequences != NULL ? load_sequences(many, experiment, invalid)
                                                : load_trials(many, experiment, invalid);
     *invalid = status == SCENARIO_OK ? NULL : *invalid;

@@ -1,22 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The experiment behind the advisor and statistical baselines: one job, and trials that each
-// combine a configuration with a failure. All trials have the same seeds, whose failure times are
-// spread evenly over the job, so any two can be compared run by run.
-//
-// The trials become the cases of a campaign_many, which the caller executes. Adjacent trials with
-// the same configuration share their fault-free runs, so list the failures of each one together.
+// The experiment behind the advice and statistical baselines: one variant of a job under several
+// failures. All have the same seeds, whose failure times are spread evenly over the job, so any two
+// cells can be compared run by run, also between variants.
 #ifndef RECOUP_CAMPAIGNS_EXPERIMENT_H
 #define RECOUP_CAMPAIGNS_EXPERIMENT_H
 
 #include "campaigns/many.h"
 #include "results/statistics/compare.h"
-
-struct campaign_trial {      // everything is borrowed
-    const char *const *sets; // the configuration, as overrides that follow those of the job
-    uint32_t n_sets;
-    struct scenario_failure failure;
-};
 
 struct campaign_strike {
     enum scenario_failure_type type;
@@ -35,11 +26,13 @@ struct campaign_sequence {
 struct campaign_experiment { // everything is borrowed
     const char *path;        // of the job's scenario
     const struct scenario_overrides *overrides;
-    const struct campaign_trial *trials;
-    uint32_t n_trials;
-    uint32_t runs; // of each trial
-    // Or NULL. They become the cases instead, with one run each. There must be one trial, whose
-    // list of failures has each of their types.
+    const char *const *sets; // the variant, as overrides that follow those
+    uint32_t n_sets;
+    const struct scenario_failure *failures; // one for each cell
+    uint32_t n_failures;
+    uint32_t runs; // of each cell
+    // Or NULL. They become the cases instead, with one run each. There must be one failure,
+    // whose list has each of their types.
     const struct campaign_sequence *sequences;
     uint32_t n_sequences;
     bool checks_invariants;

@@ -14,8 +14,9 @@ static enum advise_status execute(void *context, struct campaign_many *campaign)
 {
     struct cli_advisor *c = context;
 
-    if (c->trials != NULL) {
-        cli_trials_save_if_due(c->trials);
+    if (c->cells != NULL && campaign_clock_ns() - c->saved_ns >= NS_PER_S) {
+        results_cell_store_save(c->cells);
+        c->saved_ns = campaign_clock_ns();
     }
     c->code = cli_many_execute(&c->shared, campaign);
     for (uint32_t i = 0; c->code == CLI_DONE && i < campaign->n_cases; i++) {
@@ -116,7 +117,7 @@ struct advise_input cli_advisor_input(struct cli_advisor *advisor)
         .wants_gains = cli_arguments_value(advisor->shared.arguments, "verbose") != NULL,
         .command = describe_command(advisor),
         .accepts_duplicates = cli_arguments_value(advisor->shared.arguments, "accept") != NULL,
-        .stored = advisor->trials != NULL ? &advisor->trials->stored : NULL,
+        .stored = advisor->cells,
         .version = RECOUP_VERSION,
         .execute = execute,
         .sweep = run_sweep,

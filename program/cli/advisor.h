@@ -7,7 +7,6 @@
 #include "advisor/advise/advice.h"
 #include "cli/lint_config.h"
 #include "cli/many.h"
-#include "cli/trials.h"
 
 #define CLI_ADVISOR_RUNS 40u // the default for one job
 
@@ -19,7 +18,8 @@
 
 struct cli_advisor {
     struct cli_many shared;
-    struct cli_trials *trials; // borrowed; NULL unless the command keeps them
+    struct results_cell_store *cells; // borrowed; NULL unless the command keeps them
+    int64_t saved_ns;                 // when they last were
     int code;                  // of the last campaign
     bool has_sweep_file;       // in place of a job
     char today[CLI_DATE_SIZE];

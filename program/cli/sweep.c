@@ -61,7 +61,7 @@ struct sweep_command {
     struct scenario_where where;
     struct campaign_sweep_options options;
     struct campaign_sweep_outcome outcome;
-    struct cli_trials trials;
+    struct results_cell_store cells;
     struct results_text default_database;
     struct results_text kept; // why the results are not in the first default database
     struct results_text resume_command;
@@ -214,11 +214,12 @@ static int describe_results(void *context, struct survey *survey, struct study *
     struct results_style style;
     struct results_page page;
 
-    cli_trials_attach(&c->trials, &survey->database);
+    c->cells.database = &survey->database;
     // A shard has made its part, and the merged database gives the verdict.
     int code = options->shards > 1 ? 0 : advice_conclude_sweep(advice, survey, study);
 
-    cli_trials_detach(&c->trials);
+    results_cell_store_save(&c->cells);
+    c->cells.database = NULL;
     if (code == 0) {
         code = advice_store_findings(&c->sweep, survey, study, options->shard, options->shards);
     }
@@ -285,33 +286,33 @@ static const char *find_new_database(void *context)
         c->sweep.name != NULL ? c->sweep.name : advice_sweep_name(&c->advised.advice.job);
 
     if (given != NULL) {
-        return results_trials_fit_into(given, name) ? given : NULL;
+        return results_cell_store_fits(given, name) ? given : NULL;
     }
     for (uint32_t attempt = 1; attempt <= DEFAULT_DATABASES_MAX; attempt++) {
-        if (results_trials_fit_into(name_database(c, attempt), name)) {
+        if (results_cell_store_fits(name_database(c, attempt), name)) {
             return results_text_string(&c->default_database);
         }
     }
     return NULL;
 }
 
-static void read_trials(struct sweep_command *c)
+static void read_cells(struct sweep_command *c)
 {
     const char *given = c->options.database;
 
     if (given != NULL) {
-        results_trials_read(&c->trials.stored, given);
+        results_cell_store_read(&c->cells, given);
     }
     for (uint32_t attempt = 1; given == NULL && attempt <= DEFAULT_DATABASES_MAX &&
                                access(name_database(c, attempt), F_OK) == 0;
          attempt++) {
-        results_trials_read(&c->trials.stored, results_text_string(&c->default_database));
+        results_cell_store_read(&c->cells, results_text_string(&c->default_database));
     }
-    c->advisor.trials = &c->trials;
+    c->advisor.cells = &c->cells;
     if (cli_arguments_value(c->arguments, "print-sweep") == NULL &&
         cli_arguments_value(c->arguments, "dry-run") == NULL) {
-        c->trials.find_path = find_new_database;
-        c->trials.context = c;
+        c->cells.find_path = find_new_database;
+        c->cells.context = c;
     }
 }
 
@@ -391,9 +392,9 @@ static int sweep_all(struct sweep_command *c)
     int code = parse_options(c);
 
     if (code == CLI_DONE) {
-        read_trials(c);
+        read_cells(c);
         code = cli_sweep_load(&c->advisor, &c->advised, &c->sweep);
-        cli_trials_save(&c->trials);
+        results_cell_store_save(&c->cells);
     }
     if (code != CLI_DONE || cli_arguments_value(c->arguments, "print-sweep") != NULL) {
         return code;
@@ -431,7 +432,7 @@ static int sweep_execute(const struct cli_program *program, const struct cli_arg
     if (code == CLI_DONE) {
         code = sweep_all(&c);
     }
-    cli_trials_release(&c.trials, cli_signals_came(&c.advisor.shared.signals));
+    results_cell_store_release(&c.cells, cli_signals_came(&c.advisor.shared.signals));
     campaign_counter_destroy(c.advisor.shared.simulations);
     campaign_sweep_outcome_release(&c.outcome);
     results_text_release(&c.default_database);

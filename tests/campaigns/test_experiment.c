@@ -8,7 +8,6 @@
 #include "campaigns/experiment.h"
 
 #define RUNS 12u
-#define TRIALS_MAX (2 * SCENARIO_FAILURE_COUNT)
 #define JOB                                                                                        \
     "version: 1\nname: job\nprofile: flink-1.20\nstorage: hdfs\n"                                  \
     "config: {execution.batch.job-recovery.enabled: true}\n"                                       \
@@ -25,23 +24,22 @@ struct setup {
 
 static void load(struct campaign_many *many, const struct setup *setup)
 {
-    static const char *const sets[] = {"execution.batch.job-recovery.snapshot.min-pause=3min",
-                                       "execution.batch.job-recovery.snapshot.min-pause=20s"};
-    struct campaign_trial trials[TRIALS_MAX];
+    static const char *const sets[] = {"execution.batch.job-recovery.snapshot.min-pause=20s"};
+    struct scenario_failure failures[SCENARIO_FAILURE_COUNT];
     struct results_text text = {0};
     struct scenario *invalid;
     results_text_format(&text, JOB "faults: [%s]\n", setup->faults);
-    for (uint32_t i = 0; i < 2 * setup->n_types; i++) {
-        trials[i] = (struct campaign_trial){
-            .sets = &sets[i / setup->n_types],
-            .n_sets = 1,
-            .failure = {.type = (enum scenario_failure_type)(i % setup->n_types), .at = setup->at}};
+    for (uint32_t i = 0; i < setup->n_types; i++) {
+        failures[i] =
+            (struct scenario_failure){.type = (enum scenario_failure_type)i, .at = setup->at};
     }
     const struct scenario_overrides overrides = {.text = &text};
     const struct campaign_experiment experiment = {.path = "job.yaml",
                                                    .overrides = &overrides,
-                                                   .trials = trials,
-                                                   .n_trials = 2 * setup->n_types,
+                                                   .sets = sets,
+                                                   .n_sets = 1,
+                                                   .failures = failures,
+                                                   .n_failures = setup->n_types,
                                                    .runs = RUNS,
                                                    .checks_invariants = true};
     assert_int_equal(campaign_experiment_load(many, &experiment, &invalid), SCENARIO_OK);
@@ -96,7 +94,7 @@ static void shared_runs_equal_separate_runs(void **state)
         load(&here, &setups[s]);
         load(&separate, &setups[s]);
         for (uint32_t i = 0; i < separate.n_cases; i++) {
-            assert_int_equal(separate.cases[i].differs_only_in_failure, i % setups[s].n_types != 0);
+            assert_int_equal(separate.cases[i].differs_only_in_failure, i != 0);
             separate.cases[i].differs_only_in_failure = false;
         }
         assert_int_equal(campaign_many_execute(&shared, 2, &events), CAMPAIGN_MANY_COMPLETE);
@@ -161,18 +159,17 @@ static void a_sequence_equals_a_scenario_with_its_failures(void **state)
     const struct scenario_failure last = {.type = SCENARIO_FAILURE_PAUSED, .at = "110%"};
     const struct scenario_failure drain = {
         .type = SCENARIO_FAILURE_DRAINED, .at = "45%", .next = &last};
-    const struct campaign_trial types = {.failure = drain};
-    const struct campaign_trial written = {
-        .failure = {.type = SCENARIO_FAILURE_PAUSED, .at = "20%", .next = &drain}};
+    const struct scenario_failure written = {
+        .type = SCENARIO_FAILURE_PAUSED, .at = "20%", .next = &drain};
     struct results_text text = {0};
     struct campaign_many lent, loaded;
     (void)state;
     results_text_add(&text, JOB "faults: [{at: 70%, freeze: worker, for: 20 s}]\n");
     const struct scenario_overrides overrides = {.text = &text};
     struct campaign_experiment experiment = {
-        .path = "job.yaml", .overrides = &overrides, .trials = &written, .n_trials = 1, .runs = 1};
+        .path = "job.yaml", .overrides = &overrides, .failures = &written, .n_failures = 1, .runs = 1};
     run_once(&loaded, &experiment);
-    experiment.trials = &types;
+    experiment.failures = &drain;
     experiment.sequences = sequences;
     experiment.n_sequences = 2;
     run_once(&lent, &experiment);

@@ -35,14 +35,12 @@ static uint32_t count_writers(const struct model_config *config)
 // A fix can change the parallelism.
 static uint32_t count_writers_of(struct advise_job *job, const struct advise_variant *variant)
 {
-    const struct scenario_failure failure = {.type = SCENARIO_FAILURE_NONE};
-    const struct advise_request request = {.failures = &failure, .n_failures = 1};
-    struct campaign_many campaign;
-    const uint32_t n = advise_job_load(job, variant, &request, &campaign)
-                           ? count_writers(&campaign.cases[0].scenario.config)
+    struct scenario scenario;
+    const uint32_t n = advise_job_load(job, variant, SCENARIO_FAILURE_NONE, &scenario)
+                           ? count_writers(&scenario.config)
                            : 0;
 
-    campaign_many_release(&campaign);
+    scenario_release(&scenario);
     return n;
 }
 
@@ -66,7 +64,7 @@ struct advice_damage advice_measure_damage(struct advise_job *job,
         return damage;
     }
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        const struct advise_runs *runs = advise_trial_runs(trials->of[type], 0);
+        const struct results_runs *runs = advise_trial_runs(trials->of[type], 0);
 
         for (const struct results_observation *run = runs->runs; run < runs->runs + runs->n;
              run++) {

@@ -7,7 +7,7 @@
 
 static struct choice_cell count_runs(const struct advise_trial *trial)
 {
-    const struct advise_runs *runs = advise_trial_runs(trial, 0);
+    const struct results_runs *runs = advise_trial_runs(trial, 0);
     struct choice_cell cell = {0};
 
     for (const struct results_observation *run = runs->runs; run < runs->runs + runs->n; run++) {

@@ -34,8 +34,10 @@ static struct advice_remedy *add(struct advice *advice, const struct advice_reme
 static uint64_t shuffle_peak_bytes(struct advice *advice, const char *set)
 {
     const struct advise_trial *trial =
-        advise_simulate(&advice->job, &(struct advise_variant){.plan = &advice->plan, .set = set},
-                        ADVISE_ONLY(SCENARIO_FAILURE_NONE))
+        advise_simulate(
+            &advice->job,
+            &(struct advise_variant){.plan = &advice->plan, .set = set, .needs_records = true},
+            ADVISE_ONLY(SCENARIO_FAILURE_NONE))
             .of[SCENARIO_FAILURE_NONE];
     int64_t peak = 0;
     for (uint64_t i = 0; i < advise_trial_runs(trial, 0)->n; i++) {

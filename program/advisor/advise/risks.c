@@ -197,12 +197,15 @@ static void add_observed_risk(struct advice *advice, const struct hazard *hazard
     }
 }
 
-static void add_observed_risks(struct advice *advice, const struct campaign_many *campaign,
-                               uint32_t n_trials)
+static void add_observed_risks(struct advice *advice, struct advise_trials trials)
 {
     struct results_causes causes = {0};
-    for (uint32_t i = 0; i < n_trials * campaign->n_seeds; i++) {
-        causes.runs[campaign->runs[i].record.facts.diagnosis.root] += campaign->runs[i].ended;
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct results_runs *runs = advise_trial_runs(trials.of[type], 0);
+
+        for (uint64_t i = 0; i < runs->n; i++) {
+            causes.runs[runs->runs[i].cause]++;
+        }
     }
     for (int root = 0; root < MODEL_ROOT_COUNT; root++) {
         const struct hazard *hazard = hazard_of_root((enum model_root_cause)root);
@@ -253,18 +256,13 @@ static void find_loss(struct advice *advice, const struct advise_variant *varian
 void advice_review_runs(struct advice *advice)
 {
     const struct advise_variant variant = {.plan = &advice->plan};
-    struct scenario_failure failures[SCENARIO_FAILURE_COUNT];
-    struct advise_request request = {.failures = failures, .checks_invariants = true};
-    struct campaign_many campaign = {0};
+    const struct advise_variant checked = {
+        .plan = &advice->plan, .needs_records = true, .checks_invariants = true};
+    unsigned types = 0;
+
     find_loss(advice, &variant);
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        if (advice->effects[type].recommended.outcomes.bad > 0) {
-            failures[request.n_failures++] = (struct scenario_failure){
-                .type = type, .pause_ns = advice->job.input.failure.pause_ns};
-        }
+        types |= advice->effects[type].recommended.outcomes.bad > 0 ? ADVISE_ONLY(type) : 0;
     }
-    if (request.n_failures > 0 && advise_job_run(&advice->job, &variant, &request, &campaign)) {
-        add_observed_risks(advice, &campaign, request.n_failures);
-    }
-    campaign_many_release(&campaign);
+    add_observed_risks(advice, advise_simulate(&advice->job, &checked, types));
 }

@@ -79,7 +79,7 @@ static void count_cells(const struct advice *advice, const struct advise_trials 
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         cells[type] = (struct choice_cell){0};
         for (uint32_t job = 0; job < advice->job.fleet.n_jobs; job++) {
-            const struct advise_runs *runs = advise_trial_runs(trials->of[type], job);
+            const struct results_runs *runs = advise_trial_runs(trials->of[type], job);
 
             for (const struct results_observation *run = runs->runs; run < runs->runs + runs->n;
                  run++) {

@@ -23,7 +23,7 @@ static bool has_finished(const struct results_observation *run)
 }
 
 // The mean slot time of the finished runs; 0 if there is none.
-static double busy_ns_of(const struct advise_runs *runs)
+static double busy_ns_of(const struct results_runs *runs)
 {
     double sum_ns = 0;
     uint32_t n = 0;
@@ -44,7 +44,7 @@ static double wasted_ns_of(const struct advice *advice, const struct advice_row 
     uint32_t n = 0;
 
     for (uint32_t job = 0; job < advice->job.fleet.n_jobs; job++) {
-        const struct advise_runs *runs = advise_trial_runs(row->trials.of[type], job);
+        const struct results_runs *runs = advise_trial_runs(row->trials.of[type], job);
         const double usual_ns = busy_ns_of(advise_trial_runs(row->trials.of[NONE], job));
 
         for (uint32_t i = 0; i < runs->n; i++, n++) {

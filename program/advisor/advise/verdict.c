@@ -8,19 +8,19 @@
 
 static void tally_trial(const struct advise_trial *trial, struct results_tally *tally)
 {
-    const struct advise_runs *runs = advise_trial_runs(trial, 0);
+    const struct results_runs *runs = advise_trial_runs(trial, 0);
 
     for (const struct results_observation *run = runs->runs; run < runs->runs + runs->n; run++) {
         results_tally_add(tally, run);
     }
 }
 
-// `campaign` has the runs with the scenario's own faults.
-static void judge_runs(const struct advice *advice, const struct campaign_many *campaign,
-                       struct results_judgement *judgement)
+// `scenario` has the advised options, and `trial` its runs with the scenario's own faults.
+static void judge_runs(const struct advice *advice, const struct scenario *scenario,
+                       const struct advise_trial *trial, struct results_judgement *judgement)
 {
-    const struct scenario *scenario = &campaign->cases[0].scenario;
-    const struct results_record **records = util_calloc(campaign->n_seeds, sizeof(void *));
+    const struct results_runs *runs = advise_trial_runs(trial, 0);
+    const struct results_record **records = util_calloc(runs->n, sizeof(void *));
     struct results_tally tallies[SCENARIO_FAILURE_COUNT] = {{0}};
     struct scenario_failure_occasion occasions[SCENARIO_FAILURE_COUNT];
     struct results_tally *own = &tallies[SCENARIO_FAILURE_SCENARIO];
@@ -33,14 +33,12 @@ static void judge_runs(const struct advice *advice, const struct campaign_many *
             tally_trial(advice->rows[advice->chosen].trials.of[type], &tallies[type]);
         }
     }
-    for (uint32_t i = 0; i < campaign->n_seeds; i++) {
-        records[i] = campaign->runs[i].ended ? &campaign->runs[i].record : NULL;
-        results_tally_add_record(own, records[i], campaign->seeds[i]);
-        if (records[i] != NULL) {
-            results_fault_counts_add(&faults, records[i]);
-        }
+    for (uint32_t i = 0; i < runs->n; i++) {
+        records[i] = &trial->records[i];
+        results_tally_add_record(own, records[i], runs->runs[i].seed);
+        results_fault_counts_add(&faults, records[i]);
     }
-    struct results_bound *bounds = results_bounds_test(scenario, records, campaign->n_seeds);
+    struct results_bound *bounds = results_bounds_test(scenario, records, (uint32_t)runs->n);
 
     own->tests_expect = true;
     own->bounds = bounds;
@@ -55,18 +53,19 @@ static void judge_runs(const struct advice *advice, const struct campaign_many *
 void advice_judge(struct advice *advice, struct results_judgement *judgement)
 {
     struct advise_job *job = &advice->job;
-    const struct scenario_failure failure = {.type = SCENARIO_FAILURE_SCENARIO};
     const uint32_t own_runs = advice->runs[SCENARIO_FAILURE_SCENARIO];
+    // Only a written `expect` can fail a run for its findings.
     const struct advise_variant variant = {
         .plan = &advice->plan,
-        .runs = own_runs > 0 ? own_runs : advice->runs[SCENARIO_FAILURE_KILLED]};
-    // Only a written `expect` can fail a run for its findings.
-    const struct advise_request request = {
-        .failures = &failure, .n_failures = 1, .checks_invariants = job->scenario.expects};
-    struct campaign_many campaign;
+        .runs = own_runs > 0 ? own_runs : advice->runs[SCENARIO_FAILURE_KILLED],
+        .needs_records = true,
+        .checks_invariants = job->scenario.expects};
+    const struct advise_trials trials =
+        advise_simulate(job, &variant, ADVISE_ONLY(SCENARIO_FAILURE_SCENARIO));
+    struct scenario scenario;
 
-    if (advise_job_run(job, &variant, &request, &campaign) && job->status == ADVISE_OK) {
-        judge_runs(advice, &campaign, judgement);
+    if (advise_job_load(job, &variant, SCENARIO_FAILURE_SCENARIO, &scenario)) {
+        judge_runs(advice, &scenario, trials.of[SCENARIO_FAILURE_SCENARIO], judgement);
     }
-    campaign_many_release(&campaign);
+    scenario_release(&scenario);
 }

@@ -1,27 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advisor/fleet/fleet.h"
 
+#include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "advisor/advise/experiments/sequence.h"
 #include "advisor/fleet/parts.h"
+#include "results/database/parts.h"
 #include "util/allocate.h"
 
 // --- the plan ------------------------------------------------------------------------------------
-
-struct simulation {
-    struct campaign_fleet *fleet;
-    struct fleet_store *store;
-};
-
-static void simulate(void *context, const struct advise_variant *variant,
-                     struct advise_trial *const *trials, uint32_t n)
-{
-    const struct simulation *s = context;
-    fleet_pass_simulate(s->fleet, s->store, &(struct fleet_request){variant, trials, n});
-}
 
 static bool shares_options(const struct campaign_fleet *fleet, const struct fleet_job *job)
 {
@@ -113,8 +103,7 @@ static void share_comments(struct campaign_fleet *fleet)
 // Gives the advice the merged properties of the jobs that share its options. One of them supplies
 // what the configuration leaves open, such as the storage, and is returned. Returns NULL without a
 // job or after an error.
-static const struct fleet_job *open_jobs(struct campaign_fleet *fleet,
-                                         struct simulation *simulation)
+static const struct fleet_job *open_jobs(struct campaign_fleet *fleet)
 {
     const struct fleet_job *example = NULL;
     struct hazard_job all = {0};
@@ -139,7 +128,7 @@ static const struct fleet_job *open_jobs(struct campaign_fleet *fleet,
         share_comments(fleet);
     }
     fleet->advice.job.fleet =
-        (struct advise_fleet){fleet->n_jobs, has_own_faults, simulate, simulation};
+        (struct advise_fleet){fleet->n_jobs, has_own_faults, fleet_pass_simulate, fleet};
     return status == ADVISE_OK ? example : NULL;
 }
 
@@ -304,13 +293,17 @@ static bool check_configuration(struct campaign_fleet *fleet)
 }
 
 // Returns whether there is an answer, and sets the message otherwise.
-static bool conclude(struct campaign_fleet *fleet, struct fleet_store *store)
+static bool conclude(struct campaign_fleet *fleet)
 {
     const struct advise_job *job = &fleet->advice.job;
+    struct results_database *database = &fleet->store.database;
     const char *message;
-    if (store->failed) {
-        message = results_text_string(&store->database.message);
-        fleet->refused = store->database.refused;
+    if (database->code != SQLITE_OK) {
+        results_database_fail(database, database->code);
+    }
+    if (database->message.size > 0) {
+        message = results_text_string(&database->message);
+        fleet->refused = database->refused;
     } else if (job->status == ADVISE_INVALID) {
         message =
             job->rejected.n_errors > 0 ? job->rejected.errors[0].text : "invalid configuration";
@@ -325,12 +318,10 @@ static bool conclude(struct campaign_fleet *fleet, struct fleet_store *store)
 bool campaign_fleet_run(struct campaign_fleet *fleet, const struct campaign_fleet_options *options,
                         struct fleet_answer *answer)
 {
-    struct fleet_store store = {0};
-    struct simulation simulation = {fleet, &store};
     memset(fleet, 0, sizeof(*fleet));
     fleet->options = *options;
     if (!check_configuration(fleet)) {
-        return conclude(fleet, &store);
+        return conclude(fleet);
     }
     if (!fleet_files_find(fleet)) {
         fleet->refused = true;
@@ -343,24 +334,25 @@ bool campaign_fleet_run(struct campaign_fleet *fleet, const struct campaign_flee
     answer->jobs = fleet->jobs;
     answer->n_jobs = fleet->n_jobs;
     answer->advice = &fleet->advice;
-    if (fleet_store_open(&store, options->database, &fleet->options.input)) {
-        fleet_pass_read(fleet, &store);
+    const bool is_open = fleet_store_open(&fleet->store, options->database, &fleet->options.input);
+    if (is_open) {
+        fleet_pass_read(fleet);
         answer->period_ns = options->input.rates.period_ns > 0
                                 ? options->input.rates.period_ns
                                 : fleet_recorded_period_ns(fleet->jobs, fleet->n_jobs);
-        fleet_pass_decide(fleet, &store);
+        fleet_pass_decide(fleet);
         answer->shared = fleet->shared = find_common_kind(fleet);
-        const struct fleet_job *example = open_jobs(fleet, &simulation);
+        const struct fleet_job *example = open_jobs(fleet);
         if (example != NULL && adopt_plan(&fleet->advice, example)) {
             measure(fleet, answer->period_ns);
         }
     }
     answer->interrupted = fleet->advice.job.status == ADVISE_INTERRUPTED;
-    if (fleet->advice.job.status == ADVISE_OK || answer->interrupted) {
-        fleet_store_write(&store, answer);
+    if (is_open && (fleet->advice.job.status == ADVISE_OK || answer->interrupted)) {
+        fleet_store_write(&fleet->store, answer);
     }
-    bool ok = conclude(fleet, &store);
-    results_database_close(&store.database);
+    bool ok = conclude(fleet);
+    results_database_close(&fleet->store.database);
     return ok;
 }
 

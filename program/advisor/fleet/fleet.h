@@ -7,6 +7,7 @@
 
 #include "advisor/fleet/answer.h"
 #include "advisor/fleet/server.h"
+#include "advisor/fleet/store.h"
 
 #define CAMPAIGN_FLEET_FILES_MAX 100000u
 
@@ -25,12 +26,12 @@ struct fleet_source {
     struct results_text path, text;
     struct scenario_overrides overrides;
     uint64_t memory_bytes;            // that a run may take
-    bool has_fixes; // a run that is too slow then speaks against the fixes, not against the job
     char failure[FLEET_MESSAGE_SIZE]; // of a run
 };
 
 struct campaign_fleet {
     struct campaign_fleet_options options;
+    struct fleet_store store;
     struct fleet_job *jobs;
     uint32_t n_jobs;
     enum fleet_kind shared; // that most jobs have

@@ -5,7 +5,6 @@
 #define RECOUP_ADVISOR_FLEET_PARTS_H
 
 #include "advisor/fleet/fleet.h"
-#include "advisor/fleet/store.h"
 #include "campaigns/pool/pool.h"
 
 // files.c: all files below the folder but hidden ones, or the server's jobs, in the order of their
@@ -23,17 +22,19 @@ struct fleet_request {
 // imported scenario as a string, which may be empty.
 void fleet_work_read(const struct campaign_fleet *fleet, const struct fleet_job *job,
                      struct campaign_reply *reply);
-// Replies with FLEET_MESSAGE_SIZE bytes that say why the job cannot be simulated. If they are "",
-// its struct fleet_decision follows.
+// Replies with a text that says why the job cannot be simulated. If that is "", the size and the
+// bytes of its struct fleet_decision follow, and then all its cells until the end. A cell is its
+// failure, its options, and the size and the bytes of its struct results_runs.
 void fleet_work_decide(const struct campaign_fleet *fleet, const struct fleet_job *job,
                        struct campaign_reply *reply);
-// The same, with the struct advise_runs of each trial.
+// The same with an empty decision.
 void fleet_work_simulate(const struct campaign_fleet *fleet, uint32_t index,
                          const struct fleet_request *request, struct campaign_reply *reply);
 
-// Whether a job is simulated with the options of its own advice in place of a variant's fixes.
-bool fleet_has_own_options(const struct campaign_fleet *fleet, const struct fleet_job *job,
-                           const struct advise_variant *variant);
+// A job of another kind than the shared one gets the options of its own advice, in place of the
+// fixes of a variant. Returns the id of that advice, and takes the fixes out; otherwise 0.
+int64_t fleet_adapt_variant(const struct campaign_fleet *fleet, const struct fleet_job *job,
+                            struct advise_variant *variant);
 
 // Copies the first of the errors about the job at `path`, without that path.
 void fleet_take_message(char message[FLEET_MESSAGE_SIZE], const char *path,
@@ -47,11 +48,11 @@ void fleet_source_release(struct fleet_source *source);
 
 // pass.c: distributes jobs among workers. Errors go to the status of the advice's
 // job, and nothing is done unless that is ADVISE_OK. Reads all files.
-void fleet_pass_read(struct campaign_fleet *fleet, struct fleet_store *store);
+void fleet_pass_read(struct campaign_fleet *fleet);
 // Advises each job alone.
-void fleet_pass_decide(struct campaign_fleet *fleet, struct fleet_store *store);
-// Simulates all jobs in the trials of a request.
-void fleet_pass_simulate(struct campaign_fleet *fleet, struct fleet_store *store,
-                         const struct fleet_request *request);
+void fleet_pass_decide(struct campaign_fleet *fleet);
+// Simulates all jobs in some trials, as struct advise_fleet asks. `context` is the fleet.
+void fleet_pass_simulate(void *context, const struct advise_variant *variant,
+                         struct advise_trial *const *trials, uint32_t n);
 
 #endif

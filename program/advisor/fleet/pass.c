@@ -3,10 +3,12 @@
 // One pass over all jobs. Files are always read again, because a job may depend on any number of
 // them. Only successful simulations are cached, by the content of the resolved scenario.
 #define _POSIX_C_SOURCE 200809L
+#include <sqlite3.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "advisor/fleet/parts.h"
+#include "sim/assert.h"
 #include "util/allocate.h"
 
 #define ITEM_WALL_NS INT64_C(900000000000) // 15 min
@@ -17,9 +19,7 @@ enum pass_kind { PASS_READ, PASS_DECIDE, PASS_SIMULATE };
 struct pass {
     enum pass_kind kind;
     struct campaign_fleet *fleet;
-    struct fleet_store *store;
     const struct fleet_request *request; // of PASS_SIMULATE
-    char key[RESULTS_KEY_SIZE];          // of that request in the cache
     uint64_t n_missing, n_ended; // items for the workers
 };
 
@@ -38,19 +38,6 @@ static bool is_missing(void *context, uint64_t item)
     return job->facts.state == FLEET_JOB &&
            (pass->kind == PASS_DECIDE ? job->decision == NULL
                                       : pass->request->trials[0]->jobs[item] == NULL);
-}
-
-// A job's own options follow from its decision, so that key stands for them.
-static void find_key(const struct pass *pass, const struct fleet_job *job,
-                     char key[RESULTS_KEY_SIZE])
-{
-    char own[RESULTS_KEY_SIZE] = "";
-    const char *const parts[] = {pass->key, own};
-    if (pass->kind == PASS_DECIDE ||
-        fleet_has_own_options(pass->fleet, job, pass->request->variant)) {
-        fleet_store_decision_key(pass->store, &pass->fleet->options.input, job, own);
-    }
-    results_key(parts, 2, key);
 }
 
 static void skip(struct fleet_job *job, const char *reason)
@@ -79,51 +66,117 @@ static void take_facts(struct fleet_job *job, const char *bytes, size_t size)
     job->scenario = util_strdup(bytes + sizeof(facts));
 }
 
-// Returns the size of the runs at the start of `bytes`, or 0 if they are malformed.
-static size_t size_of_runs(const char *bytes, size_t size)
+// --- stored results ------------------------------------------------------------------------------
+
+static int64_t decision_id_of(const struct pass *pass, const struct fleet_job *job)
 {
-    uint64_t n = UINT64_MAX;
-    if (size >= sizeof(n)) {
-        memcpy(&n, bytes, sizeof(n));
-    }
-    return n <= size && advise_runs_size(n) <= size ? advise_runs_size(n) : 0;
+    return fleet_store_decision_id(&pass->fleet->store, &pass->fleet->options.input, job);
 }
 
-// Also ignores a malformed reply.
-static void take_runs(struct pass *pass, uint64_t item, const char *bytes, size_t size)
+static struct results_runs *read_cell(const struct pass *pass, const struct fleet_job *job,
+                                      struct advise_trial trial)
+{
+    struct campaign_fleet *fleet = pass->fleet;
+    struct advise_variant variant = *pass->request->variant;
+    const int64_t decision_id = fleet_adapt_variant(fleet, job, &variant);
+
+    trial.key = advise_variant_key(&fleet->advice.job, &variant);
+    struct results_runs *runs = results_cell_read(
+        &fleet->store.database, fleet_store_cell_id(&fleet->store, job, decision_id, &trial),
+        trial.is_sequence ? UINT32_MAX : trial.runs);
+
+    free(trial.key);
+    if (runs != NULL && !trial.is_sequence && runs->n < trial.runs) {
+        free(runs);
+        return NULL;
+    }
+    return runs;
+}
+
+// With fixes, a run that is too slow speaks against them, and not against the job.
+static void check_duration(const struct pass *pass, struct fleet_job *job,
+                           const struct results_runs *runs)
+{
+    for (uint64_t i = 0; pass->request->variant->plan == NULL && i < runs->n; i++) {
+        if (!runs->runs[i].has_cost[RESULTS_COST_FAULTLESS]) {
+            skip(job, "the job does not finish, even without a failure");
+        }
+    }
+}
+
+// The trials of a job get their runs together or not at all.
+static void read_runs(const struct pass *pass, uint64_t item)
 {
     const struct fleet_request *request = pass->request;
-    size_t at = FLEET_MESSAGE_SIZE;
-    for (uint32_t i = 0; i < request->n_trials; i++) {
-        size_t part = size > at ? size_of_runs(bytes + at, size - at) : 0;
-        if (part == 0) {
-            return;
+    struct fleet_job *job = job_of(pass, item);
+    bool is_complete = true;
+
+    for (uint32_t i = 0; is_complete && i < request->n_trials; i++) {
+        struct results_runs *runs = read_cell(pass, job, *request->trials[i]);
+
+        request->trials[i]->jobs[item] = runs;
+        if (runs != NULL) {
+            check_duration(pass, job, runs);
         }
-        at += part;
+        is_complete = runs != NULL && job->facts.state == FLEET_JOB;
     }
-    at = FLEET_MESSAGE_SIZE;
-    for (uint32_t i = 0; i < request->n_trials; i++) {
-        size_t part = size_of_runs(bytes + at, size - at);
-        struct advise_runs *runs = util_malloc(part);
-        request->trials[i]->jobs[item] = memcpy(runs, bytes + at, part);
-        at += part;
+    for (uint32_t i = 0; !is_complete && i < request->n_trials; i++) {
+        free(request->trials[i]->jobs[item]);
+        request->trials[i]->jobs[item] = NULL;
     }
 }
 
-static void take_reply(struct pass *pass, uint64_t item, const char *bytes, size_t size)
+// New results take the same way as those of an earlier command: through the database.
+static void read_stored(const struct pass *pass, uint64_t item)
 {
     struct fleet_job *job = job_of(pass, item);
-    if (pass->kind == PASS_READ) {
-        take_facts(job, bytes, size);
-    } else if (size < FLEET_MESSAGE_SIZE) {
-        return;
-    } else if (bytes[0] != '\0') {
-        skip(job, bytes);
-    } else if (pass->kind == PASS_DECIDE) {
-        job->decision = fleet_decision_read(bytes + FLEET_MESSAGE_SIZE, size - FLEET_MESSAGE_SIZE);
+
+    if (pass->kind == PASS_DECIDE) {
+        job->decision = fleet_store_read_decision(&pass->fleet->store, decision_id_of(pass, job));
     } else {
-        take_runs(pass, item, bytes, size);
+        read_runs(pass, item);
     }
+}
+
+static void store_cell(struct fleet_store *store, const struct fleet_job *job,
+                       struct campaign_reader *reader)
+{
+    char *failure = campaign_reader_text(reader);
+    char *options = campaign_reader_text(reader);
+    const uint32_t size = campaign_reader_u32(reader);
+    const void *bytes = campaign_reader_bytes(reader, size);
+
+    SIM_ALWAYS(!reader->failed);
+    struct results_runs *runs = memcpy(util_malloc(size), bytes, size); // for its alignment
+
+    results_cell_write(&store->database, &(struct results_cell_entry){job->name, failure, options, runs});
+    free(runs);
+    free(options);
+    free(failure);
+}
+
+static void store_reply(const struct pass *pass, uint64_t item, struct campaign_reader reader)
+{
+    struct fleet_store *store = &pass->fleet->store;
+    struct fleet_job *job = job_of(pass, item);
+    char *error = campaign_reader_text(&reader);
+
+    if (error[0] != '\0') {
+        skip(job, error);
+    } else {
+        const uint32_t size = campaign_reader_u32(&reader);
+
+        fleet_store_begin(store);
+        if (size > 0) {
+            fleet_store_write_decision(store, decision_id_of(pass, job),
+                                       campaign_reader_bytes(&reader, size), size);
+        }
+        while (reader.next < reader.size) {
+            store_cell(store, job, &reader);
+        }
+        read_stored(pass, item);
+    }
+    free(error);
 }
 
 // --- callbacks of the pool -----------------------------------------------------------------------
@@ -148,13 +201,13 @@ static bool end_item(void *context, uint64_t item, const struct campaign_outcome
     struct fleet_job *job = job_of(pass, item);
     pass->n_ended++;
     if (outcome->end == CAMPAIGN_ANSWERED) {
-        take_reply(pass, item, (const char *)outcome->bytes, outcome->size);
-        if (pass->kind != PASS_READ && job->facts.state == FLEET_JOB) {
-            char key[RESULTS_KEY_SIZE];
-            find_key(pass, job, key);
-            fleet_store_put(pass->store, key, job, outcome->bytes, outcome->size);
+        if (pass->kind == PASS_READ) {
+            take_facts(job, (const char *)outcome->bytes, outcome->size);
+        } else {
+            store_reply(pass, item,
+                        (struct campaign_reader){.bytes = outcome->bytes, .size = outcome->size});
         }
-        return !pass->store->failed;
+        return pass->fleet->store.database.code == SQLITE_OK;
     }
     if (outcome->end == CAMPAIGN_LIMITED) {
         pass->fleet->lacks_memory = pass->fleet->lacks_memory || outcome->out_of_memory;
@@ -173,7 +226,7 @@ static bool end_item(void *context, uint64_t item, const struct campaign_outcome
 // A long simulation must not keep the results of other jobs from the database.
 static void commit(void *context, int64_t now_ns)
 {
-    fleet_store_commit_if_due(((struct pass *)context)->store, now_ns);
+    fleet_store_commit_if_due(&((struct pass *)context)->fleet->store, now_ns);
 }
 
 // --- passes --------------------------------------------------------------------------------------
@@ -192,16 +245,9 @@ static void run_pass(struct pass *pass)
     struct campaign_fleet *fleet = pass->fleet;
     struct advise_job *job = &fleet->advice.job;
     for (uint64_t item = 0; job->status == ADVISE_OK && item < pass->fleet->n_jobs; item++) {
-        struct results_text reply = {0};
-        char key[RESULTS_KEY_SIZE];
-        if (pass->kind == PASS_READ || !is_missing(pass, item)) {
-            continue;
+        if (pass->kind != PASS_READ && is_missing(pass, item)) {
+            read_stored(pass, item);
         }
-        find_key(pass, job_of(pass, item), key);
-        if (fleet_store_get(pass->store, key, job_of(pass, item), &reply)) {
-            take_reply(pass, item, reply.data, reply.size);
-        }
-        results_text_release(&reply);
     }
     pass->n_missing = job->status == ADVISE_OK ? count_missing(pass) : 0;
     if (pass->n_missing == 0) {
@@ -218,32 +264,29 @@ static void run_pass(struct pass *pass)
                                                    &pass->n_missing}};
     enum campaign_result result =
         campaign_pool_run(&options, &tasks, fleet->message, sizeof(fleet->message));
-    fleet_store_commit(pass->store);
-    if (job->status == ADVISE_OK && (result == CAMPAIGN_OUTSIDE || pass->store->failed)) {
+    fleet_store_commit(&fleet->store);
+    if (job->status == ADVISE_OK &&
+        (result == CAMPAIGN_OUTSIDE || fleet->store.database.code != SQLITE_OK)) {
         job->status = ADVISE_ABORTED;
     } else if (job->status == ADVISE_OK && count_missing(pass) > 0) {
         job->status = ADVISE_INTERRUPTED;
     }
 }
 
-void fleet_pass_read(struct campaign_fleet *fleet, struct fleet_store *store)
+void fleet_pass_read(struct campaign_fleet *fleet)
 {
-    run_pass(&(struct pass){.kind = PASS_READ, .fleet = fleet, .store = store});
+    run_pass(&(struct pass){.kind = PASS_READ, .fleet = fleet});
 }
 
-void fleet_pass_decide(struct campaign_fleet *fleet, struct fleet_store *store)
+void fleet_pass_decide(struct campaign_fleet *fleet)
 {
-    run_pass(&(struct pass){.kind = PASS_DECIDE, .fleet = fleet, .store = store});
+    run_pass(&(struct pass){.kind = PASS_DECIDE, .fleet = fleet});
 }
 
-void fleet_pass_simulate(struct campaign_fleet *fleet, struct fleet_store *store,
-                         const struct fleet_request *request)
+void fleet_pass_simulate(void *context, const struct advise_variant *variant,
+                         struct advise_trial *const *trials, uint32_t n)
 {
-    struct pass pass = {.kind = PASS_SIMULATE, .fleet = fleet, .store = store, .request = request};
-    unsigned types = 0;
-    for (uint32_t i = 0; i < request->n_trials; i++) {
-        types |= ADVISE_ONLY(request->trials[i]->type);
-    }
-    fleet_store_key(store, &fleet->advice.job, request->variant, types, pass.key);
-    run_pass(&pass);
+    const struct fleet_request request = {variant, trials, n};
+
+    run_pass(&(struct pass){.kind = PASS_SIMULATE, .fleet = context, .request = &request});
 }

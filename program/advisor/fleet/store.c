@@ -6,13 +6,15 @@
 #include <xxhash.h>
 
 #include "campaigns/pool/pool.h"
+#include "results/database/identity.h"
 #include "results/database/parts.h"
 #include "results/database/query.h"
 #include "results/database/source_digest.h"
+#include "util/allocate.h"
 
 #define COMMIT_NS INT64_C(250000000)
-// Increase this when the replies of workers change.
-#define CACHE_VERSION 3
+// Increase this when the rule of the advice or struct fleet_decision changes.
+#define DECISION_VERSION 4
 
 static const char schema[] =
     "CREATE TABLE IF NOT EXISTS fleet("
@@ -31,54 +33,26 @@ static const char schema[] =
     "  undisturbed_ns INTEGER NOT NULL, delay_ns INTEGER NOT NULL, lost_work_ns INTEGER NOT NULL,"
     "  later_ns INTEGER NOT NULL, later_sd_ns INTEGER NOT NULL, PRIMARY KEY(job_id, n))"
     "  STRICT, WITHOUT ROWID;"
-    "CREATE TABLE IF NOT EXISTS fleet_runs("
-    "  cache_key TEXT NOT NULL, name TEXT NOT NULL, content_key TEXT NOT NULL,"
-    "  checksum INTEGER NOT NULL, reply BLOB NOT NULL, PRIMARY KEY(cache_key, name)) STRICT;";
+    "CREATE TABLE IF NOT EXISTS fleet_decision("
+    "  id INTEGER PRIMARY KEY, checksum INTEGER NOT NULL, content BLOB NOT NULL) STRICT;";
 
 static const char *const state_names[] = {
     [FLEET_NEW] = "",         [FLEET_JOB] = "tried",    [FLEET_PART] = "part",
     [FLEET_OTHER] = "no job", [FLEET_OUT] = "left out",
 };
 
-static void check(struct fleet_store *store, int code)
+void fleet_store_begin(struct fleet_store *store)
 {
-    if (code != SQLITE_OK && !store->failed) {
-        results_database_fail(&store->database, code);
-        store->failed = true;
-    }
-}
-
-static void prepare(struct fleet_store *store, struct results_statement *s, const char *sql)
-{
-    *s = (struct results_statement){.code = SQLITE_ABORT};
-    if (!store->failed) {
-        results_statement_init(s, store->database.connection, sql);
-    }
-}
-
-// Executes and releases a statement. Returns the integer that it selects, or 0.
-static int64_t finish(struct fleet_store *store, struct results_statement *s)
-{
-    int64_t value = 0;
-    while (results_statement_row(s)) {
-        value = sqlite3_column_int64(s->statement, 0);
-    }
-    check(store, results_statement_release(s));
-    return value;
-}
-
-static void begin(struct fleet_store *store)
-{
-    if (store->began_ns == 0 && !store->failed) {
-        check(store, results_database_execute(&store->database, "BEGIN IMMEDIATE"));
+    if (store->began_ns == 0) {
+        (void)results_database_begin(&store->database);
         store->began_ns = campaign_clock_ns();
     }
 }
 
 void fleet_store_commit(struct fleet_store *store)
 {
-    if (store->began_ns != 0 && !store->failed) {
-        check(store, results_database_execute(&store->database, "COMMIT"));
+    if (store->began_ns != 0) {
+        results_script(&store->database, "COMMIT");
     }
     store->began_ns = 0;
 }
@@ -92,27 +66,18 @@ void fleet_store_commit_if_due(struct fleet_store *store, int64_t now_ns)
 
 // --- the cache -----------------------------------------------------------------------------------
 
-// Hashes and releases a text.
-static void make_key(struct results_text *text, char key[RESULTS_KEY_SIZE])
-{
-    const char *part = results_text_string(text);
-    results_key(&part, 1, key);
-    results_text_release(text);
-}
-
 bool fleet_store_open(struct fleet_store *store, const char *path, const struct advise_input *input)
 {
     const struct config *config = input->config;
     struct results_text text = {0};
     memset(store, 0, sizeof(*store));
     if (!results_database_open(&store->database, path, RESULTS_DATABASE_WAIT_MS)) {
-        store->failed = true;
         return false;
     }
-    check(store, results_database_execute(&store->database, schema));
-    // Replies are in the layout of the machine, so that is a part of the key.
-    results_text_format(&text, "%s %s %d %d\n", input->version, results_source_digest(),
-                        CACHE_VERSION, __BYTE_ORDER__);
+    fleet_store_begin(store);
+    results_script(&store->database, schema);
+    fleet_store_commit(store);
+    results_text_format(&text, "%s %s\n", input->version, results_source_digest());
     results_text_format(&text, "%" PRIu32 " %d %" PRIu64 "\n", input->seeds,
                         input->overrides->seed_given, input->overrides->seed);
     results_text_format(&text, "%s %d %" PRIu32 " %d\n", config->version, (int)config->mode,
@@ -130,37 +95,42 @@ bool fleet_store_open(struct fleet_store *store, const char *path, const struct 
     for (uint32_t i = 0; i < input->overrides->n_sets; i++) {
         results_text_format(&text, "%s\n", input->overrides->sets[i]);
     }
-    make_key(&text, store->key);
-    return !store->failed;
+    const char *whole = results_text_string(&text);
+
+    results_key(&whole, 1, store->key);
+    results_text_release(&text);
+    return true;
 }
 
-void fleet_store_key(struct fleet_store *store, const struct advise_job *job,
-                     const struct advise_variant *variant, unsigned types,
-                     char key[RESULTS_KEY_SIZE])
+int64_t fleet_store_decision_id(const struct fleet_store *store, const struct advise_input *input,
+                                const struct fleet_job *job)
 {
     struct results_text text = {0};
-    results_text_format(&text, "%s %u %zu ", store->key, types, sizeof(struct results_observation));
-    advise_variant_key(job, variant, &text);
-    make_key(&text, key);
-}
 
-void fleet_store_decision_key(struct fleet_store *store, const struct advise_input *input,
-                              const struct fleet_job *job, char key[RESULTS_KEY_SIZE])
-{
-    struct results_text text = {0};
-    results_text_format(&text, "%s decision %s %d %" PRId64 " %zu", store->key,
-                        job->facts.files_key, input->accepts_duplicates, input->failure.pause_ns,
+    // A decision has the layout of this machine.
+    results_text_format(&text, "%s %s %s %d %" PRId64 " %d %d %zu", store->key,
+                        job->facts.content_key, job->facts.files_key, input->accepts_duplicates,
+                        input->failure.pause_ns, DECISION_VERSION, __BYTE_ORDER__,
                         sizeof(struct fleet_decision));
     for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         results_text_format(&text, " %a", input->rates.per_month[type]);
     }
-    make_key(&text, key);
+    const int64_t id = results_cell_id(job->name, results_text_string(&text), "decision");
+
+    results_text_release(&text);
+    return id;
 }
 
-static void put_cache_keys(struct results_statement *s, const char *key,
-                           const struct fleet_job *job)
+int64_t fleet_store_cell_id(const struct fleet_store *store, const struct fleet_job *job,
+                            int64_t decision_id, const struct advise_trial *trial)
 {
-    RESULTS_BIND(s, key, job->name, job->facts.content_key);
+    char *scenario = util_format("%s %s %s %" PRId64 " %s", store->key, job->facts.content_key,
+                                 job->facts.files_key, decision_id, job->name);
+    const int64_t id =
+        results_cell_id(scenario, trial->key, scenario_failure_info(trial->type)->word);
+
+    free(scenario);
+    return id;
 }
 
 static int64_t checksum(const void *bytes, size_t size)
@@ -168,88 +138,85 @@ static int64_t checksum(const void *bytes, size_t size)
     return (int64_t)(XXH3_64bits(bytes, size) >> 1);
 }
 
-bool fleet_store_get(struct fleet_store *store, const char *key, const struct fleet_job *job,
-                     struct results_text *reply)
+struct fleet_decision *fleet_store_read_decision(struct fleet_store *store, int64_t id)
 {
-    struct results_statement s;
-    bool found = false;
-    prepare(store, &s,
-            "SELECT reply, checksum FROM fleet_runs"
-            " WHERE cache_key = ? AND name = ? AND content_key = ?");
-    put_cache_keys(&s, key, job);
+    struct fleet_decision *decision = NULL;
+    struct results_statement s = RESULTS_PREPARE(
+        &store->database, "SELECT content, checksum FROM fleet_decision WHERE id = ?", id);
+
     if (results_statement_row(&s)) {
         const void *bytes = sqlite3_column_blob(s.statement, 0);
-        size_t size = (size_t)sqlite3_column_bytes(s.statement, 0);
-        found = bytes != NULL && checksum(bytes, size) == sqlite3_column_int64(s.statement, 1);
-        if (found) {
-            results_text_bytes(reply, bytes, size);
+        const size_t size = (size_t)sqlite3_column_bytes(s.statement, 0);
+
+        if (bytes != NULL && checksum(bytes, size) == sqlite3_column_int64(s.statement, 1)) {
+            decision = fleet_decision_read(bytes, size);
         }
     }
-    check(store, results_statement_release(&s));
-    return found;
+    (void)results_statement_release(&s);
+    return decision;
 }
 
-void fleet_store_put(struct fleet_store *store, const char *key, const struct fleet_job *job,
-                     const void *reply, size_t size)
+void fleet_store_write_decision(struct fleet_store *store, int64_t id, const void *bytes,
+                                size_t size)
 {
-    struct results_statement s;
-    begin(store);
-    prepare(store, &s, "INSERT OR REPLACE INTO fleet_runs VALUES(?, ?, ?, ?, ?)");
-    put_cache_keys(&s, key, job);
-    RESULTS_BIND(&s, checksum(reply, size));
-    if (s.code == SQLITE_OK) {
-        s.code = sqlite3_bind_blob64(s.statement, s.next++, reply, size, SQLITE_STATIC);
-    }
-    (void)finish(store, &s);
+    struct results_statement s =
+        RESULTS_PREPARE(&store->database, "INSERT OR REPLACE INTO fleet_decision VALUES(?, ?, ?)",
+                        id, checksum(bytes, size));
+
+    results_database_check(&store->database,
+                           sqlite3_bind_blob64(s.statement, 3, bytes, size, SQLITE_STATIC));
+    results_statement_execute(&s);
+    (void)results_statement_release(&s);
 }
 
 // --- results -------------------------------------------------------------------------------------
 
 static int64_t write_fleet(struct fleet_store *store, const struct advice *advice)
 {
-    struct results_statement s;
+    char *plan = advise_variant_key(&advice->job, &(struct advise_variant){.plan = &advice->plan});
+    const char *const parts[] = {store->key, plan};
     char key[RESULTS_KEY_SIZE];
-    fleet_store_key(store, &advice->job, &(struct advise_variant){.plan = &advice->plan}, 0, key);
-    prepare(store, &s,
-            "INSERT INTO fleet(fleet_key, recoup, config, runs) VALUES(?, ?, ?, ?)"
-            " ON CONFLICT(fleet_key) DO UPDATE SET runs = excluded.runs RETURNING id");
-    RESULTS_BIND(&s, key, advice->job.input.version, advice->job.context.config_path,
-                 advice->job.input.seeds);
-    return finish(store, &s);
+
+    results_key(parts, 2, key);
+    free(plan);
+    return RESULTS_QUERY(&store->database,
+                         "INSERT INTO fleet(fleet_key, recoup, config, runs) VALUES(?, ?, ?, ?)"
+                         " ON CONFLICT(fleet_key) DO UPDATE SET runs = excluded.runs RETURNING id",
+                         key, advice->job.input.version, advice->job.context.config_path,
+                         advice->job.input.seeds);
 }
 
 // Writes a job without cases, and returns its id.
 static int64_t write_job(struct fleet_store *store, int64_t fleet_id, const struct fleet_job *job)
 {
     const struct fleet_facts *facts = &job->facts;
-    struct results_statement s;
-    prepare(store, &s,
-            "INSERT INTO fleet_job(fleet_id, name, size, modified_ns, state, stages,"
-            " subtasks, slots, start_ns, end_ns, makespan_ns, message)"
-            " VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
-            " ON CONFLICT(fleet_id, name) DO UPDATE SET size = excluded.size,"
-            " modified_ns = excluded.modified_ns, state = excluded.state,"
-            " stages = excluded.stages, subtasks = excluded.subtasks,"
-            " slots = excluded.slots, start_ns = excluded.start_ns,"
-            " end_ns = excluded.end_ns, makespan_ns = excluded.makespan_ns,"
-            " message = excluded.message RETURNING id");
+    struct results_statement s = RESULTS_PREPARE(
+        &store->database, "INSERT INTO fleet_job(fleet_id, name, size, modified_ns, state, stages,"
+                          " subtasks, slots, start_ns, end_ns, makespan_ns, message)"
+                          " VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
+                          " ON CONFLICT(fleet_id, name) DO UPDATE SET size = excluded.size,"
+                          " modified_ns = excluded.modified_ns, state = excluded.state,"
+                          " stages = excluded.stages, subtasks = excluded.subtasks,"
+                          " slots = excluded.slots, start_ns = excluded.start_ns,"
+                          " end_ns = excluded.end_ns, makespan_ns = excluded.makespan_ns,"
+                          " message = excluded.message RETURNING id");
     RESULTS_BIND(&s, fleet_id, job->name, job->size, job->modified_ns, state_names[facts->state],
                  facts->stages, facts->subtasks, facts->slots,
                  results_optional(facts->start_ns != FLEET_NO_TIME, facts->start_ns),
                  results_optional(facts->end_ns != FLEET_NO_TIME, facts->end_ns),
                  facts->makespan_ns, facts->message);
-    int64_t id = finish(store, &s);
-    prepare(store, &s, "DELETE FROM fleet_case WHERE job_id = ?");
-    RESULTS_BIND(&s, id);
-    (void)finish(store, &s);
+    const int64_t id = results_statement_row(&s) ? sqlite3_column_int64(s.statement, 0) : 0;
+
+    (void)results_statement_release(&s);
+    RESULTS_QUERY(&store->database, "DELETE FROM fleet_case WHERE job_id = ?", id);
     return id;
 }
 
 static void write_cases(struct fleet_store *store, int64_t job_id, const struct hazard_report *plan,
                         const struct fleet_case *cases)
 {
-    struct results_statement s;
-    prepare(store, &s, "INSERT INTO fleet_case VALUES(?, ?, ? || ?, ?, ?, ?, ?, ?, ?, ?)");
+    struct results_statement s = RESULTS_PREPARE(
+        &store->database, "INSERT INTO fleet_case VALUES(?, ?, ? || ?, ?, ?, ?, ?, ?, ?, ?)");
     for (uint32_t n = 0; n < FLEET_WITHOUT + plan->n_findings; n++) {
         RESULTS_EXECUTE(&s, job_id, n,
                         n == FLEET_TODAY   ? "today"
@@ -260,12 +227,12 @@ static void write_cases(struct fleet_store *store, int64_t job_id, const struct 
                         cases[n].delay_ns, cases[n].lost_ns, cases[n].later_ns,
                         cases[n].later_sd_ns);
     }
-    check(store, results_statement_release(&s));
+    (void)results_statement_release(&s);
 }
 
 void fleet_store_write(struct fleet_store *store, const struct fleet_answer *answer)
 {
-    begin(store);
+    fleet_store_begin(store);
     int64_t fleet_id = write_fleet(store, answer->advice);
     for (uint32_t i = 0; i < answer->n_jobs; i++) {
         const struct fleet_job *job = &answer->jobs[i];

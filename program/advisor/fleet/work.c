@@ -13,8 +13,6 @@
 #include "sim/assert.h"
 #include "util/memory_limit.h"
 
-#define CHANGED "it changed during the simulation"
-
 // A worker is one of several processes already, so it makes its runs itself.
 static enum advise_status execute_here(void *context, struct campaign_many *campaign)
 {
@@ -23,16 +21,11 @@ static enum advise_status execute_here(void *context, struct campaign_many *camp
     (void)campaign_many_execute(campaign, 0, &(struct campaign_many_events){0});
     for (uint64_t i = 0; i < (uint64_t)campaign->n_cases * campaign->n_seeds; i++) {
         const struct campaign_many_run *run = &campaign->runs[i];
-        int64_t faultless_ns;
         if (run->error == CAMPAIGN_RUN_LACKS_MEMORY) {
             util_out_of_memory(); // the pool reports it for this job alone
         }
-        if (!run->ended ||
-            (!source->has_fixes &&
-             !results_record_cost(&run->record, RESULTS_COST_FAULTLESS, &faultless_ns))) {
-            (void)snprintf(source->failure, sizeof(source->failure), "%s",
-                           run->ended ? "the job does not finish, even without a failure"
-                                      : run->failure);
+        if (!run->ended) {
+            (void)snprintf(source->failure, sizeof(source->failure), "%s", run->failure);
             return ADVISE_ABORTED;
         }
     }
@@ -257,35 +250,73 @@ void fleet_work_read(const struct campaign_fleet *fleet, const struct fleet_job 
 
 // --- simulating ----------------------------------------------------------------------------------
 
+static void add_bytes(struct campaign_reply *reply, const void *bytes, size_t size)
+{
+    campaign_reply_u32(reply, (uint32_t)size);
+    campaign_reply_add(reply, bytes, size);
+}
+
+// Starts a reply, and returns whether the job has no error.
+static bool add_status(const struct advise_job *opened, const struct fleet_job *job,
+                       struct fleet_source *source, struct campaign_reply *reply)
+{
+    if (opened->status == ADVISE_OK && has_changed(opened, job)) {
+        (void)snprintf(source->failure, sizeof(source->failure),
+                       "it changed during the simulation");
+    } else if (opened->status != ADVISE_OK && opened->status != ADVISE_ABORTED) {
+        explain(opened, source->failure);
+    }
+    campaign_reply_text(reply, source->failure);
+    return source->failure[0] == '\0';
+}
+
+static void add_cells(const struct campaign_fleet *fleet, const struct fleet_job *job,
+                      int64_t decision_id, const struct advise_job *opened,
+                      struct campaign_reply *reply)
+{
+    for (const struct advise_trial *trial = opened->trials; trial != NULL; trial = trial->next) {
+        const struct results_runs *made = advise_trial_runs(trial, 0);
+        struct results_runs *runs = results_runs_copy(made, made->n);
+
+        runs->cell = fleet_store_cell_id(&fleet->store, job, decision_id, trial);
+        campaign_reply_text(reply, advise_trial_failure(trial));
+        campaign_reply_text(reply, trial->options);
+        add_bytes(reply, runs, results_runs_size(runs->n));
+        free(runs);
+    }
+}
+
 void fleet_work_decide(const struct campaign_fleet *fleet, const struct fleet_job *job,
                        struct campaign_reply *reply)
 {
-    struct fleet_source source = {.has_fixes = true};
+    struct fleet_source source = {0};
     const struct advise_input input = input_of(fleet, job, &source);
     struct advice *advice = util_malloc(sizeof(*advice));
     struct results_text bytes = {0};
-    const enum advise_status status = advice_find_plan(advice, &input);
-    if (status == ADVISE_OK && has_changed(&advice->job, job)) {
-        (void)snprintf(source.failure, sizeof(source.failure), CHANGED);
-    } else if (status == ADVISE_OK) {
+
+    (void)advice_find_plan(advice, &input);
+    if (add_status(&advice->job, job, &source, reply)) {
         advice_hide_jvm_options(advice);
         fleet_decision_write(advice, &bytes);
-    } else if (status != ADVISE_ABORTED) {
-        explain(&advice->job, source.failure);
+        add_bytes(reply, bytes.data, bytes.size);
+        add_cells(fleet, job, 0, &advice->job, reply);
     }
-    campaign_reply_add(reply, source.failure, sizeof(source.failure));
-    campaign_reply_add(reply, results_text_string(&bytes), bytes.size);
     results_text_release(&bytes);
     advice_release(advice);
     free(advice);
     fleet_source_release(&source);
 }
 
-bool fleet_has_own_options(const struct campaign_fleet *fleet, const struct fleet_job *job,
-                           const struct advise_variant *variant)
+int64_t fleet_adapt_variant(const struct campaign_fleet *fleet, const struct fleet_job *job,
+                            struct advise_variant *variant)
 {
-    return job->decision->kind != fleet->shared && variant->plan != NULL &&
-           variant->plan->n_findings > 0;
+    if (job->decision->kind == fleet->shared || variant->plan == NULL ||
+        variant->plan->n_findings == 0) {
+        return 0;
+    }
+    variant->plan = NULL;
+    variant->omitted = NULL;
+    return fleet_store_decision_id(&fleet->store, &fleet->options.input, job);
 }
 
 void fleet_work_simulate(const struct campaign_fleet *fleet, uint32_t index,
@@ -293,32 +324,24 @@ void fleet_work_simulate(const struct campaign_fleet *fleet, uint32_t index,
 {
     const struct fleet_job *job = &fleet->jobs[index];
     struct advise_variant variant = *request->variant;
-    struct advise_trials trials = {{NULL}};
-    struct fleet_source source = {.has_fixes = variant.plan != NULL};
+    const int64_t decision_id = fleet_adapt_variant(fleet, job, &variant);
+    struct fleet_source source = {0};
     struct advise_job opened;
     unsigned types = 0;
+
     for (uint32_t i = 0; i < request->n_trials; i++) {
         types |= ADVISE_ONLY(request->trials[i]->type);
     }
     variant.job_index = index;
     variant.usual = advise_trial_runs(request->trials[0]->usual, index);
-    if (fleet_job_open(fleet, job, &source, &opened) == ADVISE_OK && has_changed(&opened, job)) {
-        (void)snprintf(source.failure, sizeof(source.failure), CHANGED);
-    } else {
-        if (fleet_has_own_options(fleet, job, &variant)) {
-            variant.plan = NULL;
-            variant.omitted = NULL;
-            fleet_decision_overrides(job->decision, &opened.base);
-        }
-        trials = advise_simulate(&opened, &variant, types);
+    (void)fleet_job_open(fleet, job, &source, &opened);
+    if (decision_id != 0) {
+        fleet_decision_overrides(job->decision, &opened.base);
     }
-    if (opened.status != ADVISE_OK && opened.status != ADVISE_ABORTED) {
-        explain(&opened, source.failure);
-    }
-    campaign_reply_add(reply, source.failure, sizeof(source.failure));
-    for (uint32_t i = 0; source.failure[0] == '\0' && i < request->n_trials; i++) {
-        const struct advise_runs *runs = advise_trial_runs(trials.of[request->trials[i]->type], 0);
-        campaign_reply_add(reply, runs, advise_runs_size(runs->n));
+    (void)advise_simulate(&opened, &variant, types);
+    if (add_status(&opened, job, &source, reply)) {
+        campaign_reply_u32(reply, 0);
+        add_cells(fleet, job, decision_id, &opened, reply);
     }
     advise_job_release(&opened);
     fleet_source_release(&source);

@@ -78,28 +78,25 @@ static uint32_t load(struct campaign_sample *sample, const struct campaign_check
                      struct results_text *problems)
 {
     const struct campaign_sample_request *request = &sample->request;
-    struct campaign_trial trials[SCENARIO_FAILURE_COUNT];
+    struct scenario_failure failures[SCENARIO_FAILURE_COUNT];
     const bool adds_own = request->n_types < SCENARIO_FAILURE_COUNT;
     const struct campaign_experiment experiment = {
         .path = item->file->path,
         .overrides = &request->options->overrides,
-        .trials = trials,
-        .n_trials = request->n_types + (adds_own ? 1 : 0),
+        .sets = request->sets,
+        .n_sets = request->n_sets,
+        .failures = failures,
+        .n_failures = request->n_types + (adds_own ? 1 : 0),
         .runs = request->runs,
         .checks_invariants = true}; // their findings name the cause of a failure
     struct scenario *invalid = NULL;
 
     for (uint32_t type = 0; type < request->n_types; type++) {
-        trials[type] = (struct campaign_trial){
-            .failure = {.type = (enum scenario_failure_type)type, .pause_ns = request->pause_ns}};
+        failures[type] = (struct scenario_failure){.type = (enum scenario_failure_type)type,
+                                                   .pause_ns = request->pause_ns};
     }
     if (adds_own) {
-        trials[request->n_types] =
-            (struct campaign_trial){.failure.type = SCENARIO_FAILURE_SCENARIO};
-    }
-    for (uint32_t i = 0; i < experiment.n_trials; i++) {
-        trials[i].sets = request->sets;
-        trials[i].n_sets = request->n_sets;
+        failures[request->n_types] = (struct scenario_failure){.type = SCENARIO_FAILURE_SCENARIO};
     }
     int status = scenario_or_exit(campaign_experiment_load(&sample->many, &experiment, &invalid));
     if (status == SCENARIO_INVALID) {

@@ -4,6 +4,7 @@
 #include "results/database/definition.h"
 #include "results/database/parts.h"
 #include "results/database/query.h"
+#include "results/database/schema.h"
 
 // Rows are matched by their keys; row numbers are given anew. `point_map`, `run_map`: row of the
 // source, row here.
@@ -44,21 +45,24 @@ static const char *const copy_conditions[] = {
     " ON CONFLICT DO NOTHING"};
 
 // What any part has found holds for the whole, in whichever order the parts come.
-static const char *const copy_findings[] = {
-    "INSERT INTO main.harm_test SELECT * FROM source.harm_test WHERE true"
-    " ON CONFLICT DO UPDATE SET n = min(n, excluded.n)",
+static const char *const copy_advice[] = {
     "INSERT INTO main.sweep_advice SELECT * FROM source.sweep_advice WHERE true"
     " ON CONFLICT DO UPDATE SET content = max(content, excluded.content)",
+    "INSERT INTO main.cell SELECT * FROM source.cell WHERE true"
+    " ON CONFLICT DO UPDATE SET runs = max(runs, excluded.runs)",
+    "INSERT OR IGNORE INTO main.cell_run SELECT * FROM source.cell_run"};
+
+static const char *const copy_earlier_findings[] = {
+    "INSERT INTO main.harm_test SELECT * FROM source.harm_test WHERE true"
+    " ON CONFLICT DO UPDATE SET n = min(n, excluded.n)",
     "INSERT INTO main.known_issue SELECT here, rule, is_withheld FROM source.known_issue"
     " JOIN point_map ON there = point_id WHERE true"
     " ON CONFLICT DO UPDATE SET is_withheld = max(is_withheld, excluded.is_withheld)"};
 
-// How much the decision of the sweep `s` in a file rests on: its runs, and then its tests.
+// The runs on which the decision of the sweep `s` in a file rests.
 #define EVIDENCE_SQL(file, s)                                                                      \
-    "((SELECT total(coalesce(judged_runs, 1)) FROM " file ".point_role JOIN " file                 \
-    ".point ON id = point_id"                                                                      \
-    " WHERE sweep_id = " s ".id),"                                                                 \
-    " (SELECT count(*) FROM " file ".harm_test WHERE sweep_key = " s ".sweep_key))"
+    "(SELECT total(coalesce(judged_runs, 1)) FROM " file ".point_role JOIN " file                  \
+    ".point ON id = point_id WHERE sweep_id = " s ".id)"
 #define THEIR_EVIDENCE_SQL EVIDENCE_SQL("source", "o")
 #define OWN_EVIDENCE_SQL EVIDENCE_SQL("main", "h")
 #define HERE_SQL(column) "(SELECT here FROM point_map WHERE there = " column ")"
@@ -168,12 +172,27 @@ static void copy_runs(struct results_database *database, struct results_merge_co
     counts->runs_present = present - counts->runs_added;
 }
 
+static bool has_earlier_findings(struct results_database *database)
+{
+    return RESULTS_QUERY(database, "SELECT 1 FROM source.sqlite_master WHERE name = 'harm_test'") &&
+           RESULTS_QUERY(database, "SELECT EXISTS (SELECT 1 FROM source.harm_test) OR"
+                                   " EXISTS (SELECT 1 FROM source.known_issue)");
+}
+
 static void copy_all(struct results_database *database, struct results_merge_counts *counts)
 {
     execute_all(database, copy_origin, sizeof(copy_origin) / sizeof(copy_origin[0]));
     execute_all(database, copy_conditions, sizeof(copy_conditions) / sizeof(copy_conditions[0]));
     execute_all(database, copy_decisions, sizeof(copy_decisions) / sizeof(copy_decisions[0]));
-    execute_all(database, copy_findings, sizeof(copy_findings) / sizeof(copy_findings[0]));
+    execute_all(database, copy_advice, sizeof(copy_advice) / sizeof(copy_advice[0]));
+    if (has_earlier_findings(database)) {
+        struct results_text sql = {0};
+
+        results_schema_earlier_findings(&sql);
+        results_script_text(database, &sql);
+        execute_all(database, copy_earlier_findings,
+                    sizeof(copy_earlier_findings) / sizeof(copy_earlier_findings[0]));
+    }
     copy_runs(database, counts);
     RESULTS_QUERY(database, withdraw_answers, RESULTS_SELECTION_VERSION);
     execute_all(database, copy_details, sizeof(copy_details) / sizeof(copy_details[0]));

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "flink/hazards/catalogue.h"
+#include "results/database/cells.h"
 #include "results/database/definition.h"
 #include "results/database/parts.h"
 #include "results/database/query.h"
@@ -230,6 +231,7 @@ static void from_version_10(struct results_database *database)
 
     add_missing_columns(database);
     results_schema_recommendations(&sql);
+    results_schema_earlier_findings(&sql);
     results_text_add(
         &sql,
         "INSERT OR IGNORE INTO harm_test SELECT sweep_key,"
@@ -240,15 +242,6 @@ static void from_version_10(struct results_database *database)
         "  json_extract(value, '$.effects'), key"
         " FROM sweep, json_each(" RESULTS_SWEEP_DEFINITION_SQL ", '$.origin.tests')"
         " WHERE type = 'object';");
-    results_script_text(database, &sql);
-}
-
-// Version 11 kept no trials.
-static void from_version_11(struct results_database *database)
-{
-    struct results_text sql = {0};
-
-    results_schema_trials(&sql);
     results_script_text(database, &sql);
 }
 
@@ -275,6 +268,16 @@ static void from_version_13(struct results_database *database)
     results_define_function(database, "rule_of", 1, name_rule);
     results_script(database, "UPDATE finding SET rule = rule_of(hazard)"
                              " WHERE rule IS NULL AND hazard IS NOT NULL");
+}
+
+// Version 14 kept the runs of the advice as blobs in `trial`. No other build can use those, and the
+// table stays as it is.
+static void from_version_14(struct results_database *database)
+{
+    struct results_text sql = {0};
+
+    results_cells_schema(&sql);
+    results_script_text(database, &sql);
 }
 
 static bool lacks_json_operators(void)
@@ -354,11 +357,11 @@ static void migrate(struct results_database *database, int64_t version)
     if (version <= 10) {
         from_version_10(database);
     }
-    if (version <= 11) {
-        from_version_11(database);
-    }
     if (version <= 13) {
         from_version_13(database);
+    }
+    if (version <= 14) {
+        from_version_14(database);
     }
     complete(database);
     results_database_metrics(database);

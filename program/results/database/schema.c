@@ -2,8 +2,8 @@
 #include "results/database/schema.h"
 
 #include "models/outcome.h"
+#include "results/database/cells.h"
 #include "results/database/database.h"
-#include "results/database/definition.h"
 #include "results/run/columns.h"
 
 static void schema_origin(struct results_text *sql)
@@ -255,24 +255,13 @@ void results_schema_claims(struct results_text *sql)
                           "ALTER TABLE point_role ADD COLUMN is_on_front INTEGER;\n");
 }
 
-// These tables have no foreign keys, because a script that deletes a sweep may be older than they.
+// This table has no foreign keys, because a script that deletes a sweep may be older than it.
 void results_schema_recommendations(struct results_text *sql)
 {
-    results_text_add(sql, "CREATE TABLE harm_test("
-                          "  sweep_key TEXT NOT NULL, condition_label TEXT NOT NULL,"
-                          "  tested_values TEXT NOT NULL, pause_ns INTEGER NOT NULL,"
-                          "  result TEXT NOT NULL, swept TEXT NOT NULL, effects TEXT NOT NULL,"
-                          "  n INTEGER NOT NULL,"
-                          "  PRIMARY KEY(sweep_key, condition_label, tested_values, pause_ns,"
-                          "    result, effects)) STRICT;\n"
-                          "CREATE TABLE sweep_advice("
+    results_text_add(sql, "CREATE TABLE sweep_advice("
                           "  sweep_key TEXT NOT NULL, condition_label TEXT NOT NULL,"
                           "  kind TEXT NOT NULL, content TEXT NOT NULL,"
                           "  PRIMARY KEY(sweep_key, condition_label, kind)) STRICT;\n"
-                          "CREATE TABLE known_issue("
-                          "  point_id INTEGER NOT NULL, rule TEXT NOT NULL,"
-                          "  is_withheld INTEGER NOT NULL, PRIMARY KEY(point_id, rule))"
-                          "  STRICT, WITHOUT ROWID;\n"
                           "ALTER TABLE point_origin ADD COLUMN current_axes INTEGER;"
                           "ALTER TABLE point_origin ADD COLUMN job_arguments TEXT;"
                           "ALTER TABLE point_role ADD COLUMN status TEXT;"
@@ -282,68 +271,19 @@ void results_schema_recommendations(struct results_text *sql)
                           "ALTER TABLE decision ADD COLUMN blocker TEXT;\n");
 }
 
-void results_schema_trials(struct results_text *sql)
+void results_schema_earlier_findings(struct results_text *sql)
 {
-    results_text_add(sql, "CREATE TABLE trial(trial_key TEXT PRIMARY KEY, runs BLOB NOT NULL)"
-                          "  STRICT;\n");
-}
-
-void results_schema_settings(struct results_text *sql, const char *columns)
-{
-    results_text_format(
-        sql,
-        "CREATE VIEW v_setting AS"
-        "  SELECT sweep.name AS sweep%s, point_role.failure, count(*) AS runs,"
-        "    sum(state <> 'FINISHED') AS failed, sum(" RESULTS_WRONG_OUTPUT_SQL ") AS wrong_output,"
-        "    avg(job_lost_work_ns) / 3.6e12 AS lost_slot_hours,"
-        "    avg(effective_delay_ns) / 6e10 AS delay_min,"
-        "    avg(coalesce(io_faultless_event_store_bytes, io_event_store_bytes)) AS bytes_written,"
-        "    avg(coalesce(io_faultless_server_requests, " RESULTS_REQUESTS_SQL ")) AS requests,"
-        "    point_role.is_current, is_recommended, point.id AS point_id, lost_change_percent,"
-        "    lost_change_low_percent, lost_change_high_percent, point_role.verdict,"
-        "    point_role.reason, is_common, condition_label,"
-        "    avg(io_faultless_event_store_bytes) AS faultless_bytes,"
-        "    avg(io_faultless_server_requests) AS faultless_requests,"
-        "    lost_change_state, is_on_front,"
-        // The advice of an earlier rule can be harmful.
-        "    iif(sweep.selection <> %u, 'none', point_role.status) AS status"
-        "  FROM point JOIN sweep ON sweep.id = point.sweep_id JOIN run ON run.point_id = point.id"
-        "  LEFT JOIN point_origin ON point_origin.point_id = point.id"
-        "  LEFT JOIN point_role ON point_role.point_id = point.id GROUP BY point.id;\n",
-        columns, RESULTS_SELECTION_VERSION);
-}
-
-void results_schema_views(struct results_text *sql, const char *columns, const char *names)
-{
-    results_text_format(
-        sql,
-        "CREATE VIEW v_point AS"
-        "  SELECT point.id AS point_id, sweep.name AS sweep, point.label AS point, point.profile%s"
-        // Queries that rank or average these views must not mix in other types of failure.
-        "  FROM point JOIN sweep ON sweep.id = point.sweep_id"
-        "  WHERE sweep.id NOT IN (" RESULTS_SENSITIVITY_SWEEPS_SQL ");\n"
-        "CREATE VIEW v_run AS"
-        "  SELECT v_point.sweep, v_point.point%s, run.*"
-        "  FROM run JOIN v_point ON v_point.point_id = run.point_id;\n"
-        "CREATE VIEW v_summary_failover AS"
-        "  SELECT v_point.sweep, v_point.point, v_point.profile%s, summary.*, metric.unit,"
-        "    metric.better"
-        "  FROM summary JOIN v_point ON v_point.point_id = summary.point_id"
-        "  JOIN metric ON metric.name = summary.metric WHERE summary.given = 'failover';\n"
-        "CREATE VIEW v_summary AS"
-        "  SELECT v_point.sweep, v_point.point, v_point.profile%s, summary.*, metric.unit,"
-        "    metric.better"
-        "  FROM summary JOIN v_point ON v_point.point_id = summary.point_id"
-        "  JOIN metric ON metric.name = summary.metric WHERE summary.given = 'all';\n",
-        columns, names, names, names);
-    results_text_add(sql,
-                     "CREATE VIEW v_fault AS"
-                     "  SELECT v_point.sweep, v_point.point, run.point_id, fault.n, fault.name,"
-                     "    count(*) AS runs, sum(injections > 0) AS injected,"
-                     "    iif(count(operations), sum(injections > 0 AND operations = 0), NULL)"
-                     "      AS without_operation"
-                     "  FROM fault JOIN run ON run.id = run_id JOIN v_point USING (point_id)"
-                     "  GROUP BY run.point_id, fault.n;\n");
+    results_text_add(sql, "CREATE TABLE IF NOT EXISTS main.harm_test("
+                          "  sweep_key TEXT NOT NULL, condition_label TEXT NOT NULL,"
+                          "  tested_values TEXT NOT NULL, pause_ns INTEGER NOT NULL,"
+                          "  result TEXT NOT NULL, swept TEXT NOT NULL, effects TEXT NOT NULL,"
+                          "  n INTEGER NOT NULL,"
+                          "  PRIMARY KEY(sweep_key, condition_label, tested_values, pause_ns,"
+                          "    result, effects)) STRICT;\n"
+                          "CREATE TABLE IF NOT EXISTS main.known_issue("
+                          "  point_id INTEGER NOT NULL, rule TEXT NOT NULL,"
+                          "  is_withheld INTEGER NOT NULL, PRIMARY KEY(point_id, rule))"
+                          "  STRICT, WITHOUT ROWID;\n");
 }
 
 void results_schema(struct results_text *sql)
@@ -366,5 +306,5 @@ void results_schema(struct results_text *sql)
     results_schema_digests(sql);
     results_schema_claims(sql);
     results_schema_recommendations(sql);
-    results_schema_trials(sql);
+    results_cells_schema(sql);
 }

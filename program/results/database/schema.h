@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The tables and views of the result database, as SQL.
+// The tables of the result database, as SQL.
 #ifndef RECOUP_RESULTS_DATABASE_SCHEMA_H
 #define RECOUP_RESULTS_DATABASE_SCHEMA_H
 
@@ -17,9 +17,6 @@ void results_schema_summary(struct results_text *sql);
 void results_schema_outcomes(struct results_text *sql);
 // Adds the columns for the causes of bad outcomes and violations.
 void results_schema_causes(struct results_text *sql);
-// The views. `columns`: SQL that selects a point's value of each axis; `names`: these columns of
-// v_point. Both start with ", " unless they are empty.
-void results_schema_views(struct results_text *sql, const char *columns, const char *names);
 // The table point_role.
 void results_schema_roles(struct results_text *sql);
 // Its columns for the change in lost work.
@@ -36,9 +33,7 @@ void results_schema_digests(struct results_text *sql);
 void results_schema_claims(struct results_text *sql);
 // The stored recommendation, and what it rests on besides the runs.
 void results_schema_recommendations(struct results_text *sql);
-// Appends the table that version 12 added; see trials.h.
-void results_schema_trials(struct results_text *sql);
-// The view v_setting. `columns` are the expressions of the axes, each after a comma.
-void results_schema_settings(struct results_text *sql, const char *columns);
+// The tables harm_test and known_issue, unless they exist. Only earlier releases had such rows.
+void results_schema_earlier_findings(struct results_text *sql);
 
 #endif

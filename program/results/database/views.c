@@ -8,10 +8,10 @@
 #include "results/database/definition.h"
 #include "results/database/parts.h"
 #include "results/database/query.h"
-#include "results/database/schema.h"
 
 static const char *const view_names[] = {
-    "v_summary_failover", "v_summary", "v_run", "v_fault", "v_point", "v_setting"};
+    "v_summary_failover", "v_summary",        "v_run",       "v_fault", "v_point", "v_setting",
+    "v_advice",           "v_advice_failure", "v_advice_run"};
 
 // A name between double quotes, those in it doubled.
 static void add_identifier(struct results_text *sql, const char *prefix, const char *name)
@@ -97,7 +97,8 @@ static void name_setting(sqlite3_context *context, int n_arguments, sqlite3_valu
 
 // Axes of different sweeps share a column if it has the same name. The axis `failure` needs
 // none, because every row has its failure type.
-static void add_settings(struct results_database *database, struct results_text *columns)
+static void add_settings(struct results_database *database, struct results_text *columns,
+                         struct results_text *advised_columns)
 {
     results_define_function(database, "setting_column", 4, name_setting);
     struct results_statement s = RESULTS_PREPARE(
@@ -113,6 +114,8 @@ static void add_settings(struct results_database *database, struct results_text 
         " || title || iif(k > 1, '_' || k, ''), group_concat(id)"
         " FROM ranked GROUP BY title, k ORDER BY min(id)");
     while (results_statement_row(&s)) {
+        const size_t start = columns->size;
+
         results_text_format(
             columns,
             ", (SELECT CASE WHEN axis.unit = '%%' THEN value / 1e7"
@@ -121,8 +124,134 @@ static void add_settings(struct results_database *database, struct results_text 
             " ON axis.id = axis_id WHERE point_id = point.id AND axis_id IN (%s)) AS ",
             results_column_text(s.statement, 1));
         add_identifier(columns, "", results_column_text(s.statement, 0));
+        results_text_add(advised_columns,
+                         strcmp(results_column_text(s.statement, 0), SCENARIO_SWEEP_FIXES_AXIS) == 0
+                             ? ", 'advised'"
+                             : results_text_string(columns) + start);
     }
     results_statement_release(&s);
+}
+
+// The stored answers that still describe their sweep. The format takes today's rule.
+#define ANSWERS_SQL                                                                                \
+    "SELECT name AS sweep, content FROM sweep JOIN sweep_advice USING (sweep_key)"                 \
+    " WHERE sweep_advice.kind = 'answer' AND selection = %u AND resume_command IS NULL AND"        \
+    " iif(json_valid(content), json_extract(content, '$.runs'), NULL) ="                           \
+    " (SELECT count(*) FROM run JOIN point ON point.id = point_id WHERE sweep_id = sweep.id)"
+
+static void define_advice(struct results_text *sql)
+{
+    results_text_format(
+        sql,
+        "CREATE VIEW v_advice_run AS"
+        "  SELECT sweep, json_extract(choice.value, '$.row') AS choice, options,"
+        "    json_extract(choice.value, '$.verdict') AS verdict,"
+        "    json_extract(choice.value, '$.verdict') = 'recommended' AS is_recommended,"
+        "    failure, cell_run.*"
+        "  FROM (" ANSWERS_SQL ") CROSS JOIN json_each(content, '$.members.choices') AS choice"
+        "  CROSS JOIN json_each(content, '$.cells.\"' || json_extract(choice.value, '$.row') || "
+        "'\"')"
+        "    AS used"
+        "  CROSS JOIN cell ON cell.id = json_extract(used.value, '$.id')"
+        "  CROSS JOIN cell_run ON cell_id = cell.id"
+        "    AND replication < json_extract(used.value, '$.runs');\n"
+        "CREATE VIEW v_advice_failure AS"
+        "  SELECT sweep, choice, options, verdict, is_recommended, failure, count(*) AS runs,"
+        "    sum(outcome IN ('failed', 'hung')) AS failed, sum(wrong_output) AS wrong_output,"
+        "    avg(lost_work_ns) / 3.6e12 AS lost_slot_hours,"
+        "    avg(effective_delay_ns) / 6e10 AS delay_min,"
+        "    avg(io_event_store_bytes) AS bytes_written, avg(io_requests) AS requests"
+        "  FROM v_advice_run GROUP BY sweep, choice, failure;\n"
+        "CREATE VIEW v_advice AS"
+        "  SELECT sweep, choice, max(options) FILTER (WHERE failure = 'none') AS options, verdict,"
+        "    is_recommended,"
+        "    avg(100.0 * failed / runs) FILTER (WHERE failure <> 'none') AS failed_percent,"
+        "    avg(100.0 * wrong_output / runs) FILTER (WHERE failure <> 'none')"
+        "      AS wrong_output_percent,"
+        "    avg(lost_slot_hours) FILTER (WHERE failure <> 'none') AS lost_slot_hours,"
+        "    avg(delay_min) FILTER (WHERE failure <> 'none') AS delay_min,"
+        "    max(bytes_written) FILTER (WHERE failure = 'none') AS bytes_written,"
+        "    max(requests) FILTER (WHERE failure = 'none') AS requests"
+        "  FROM v_advice_failure GROUP BY sweep, choice;\n",
+        RESULTS_SELECTION_VERSION);
+}
+
+// `columns` are the expressions of the axes, each after a comma. If no point has the advised
+// options, a last row has their runs. Its `advised_columns` are those of the most similar point.
+static void define_settings(struct results_text *sql, const char *columns,
+                            const char *advised_columns)
+{
+    results_text_format(
+        sql,
+        "CREATE VIEW v_setting AS"
+        "  SELECT sweep.name AS sweep%s, point_role.failure, count(*) AS runs,"
+        "    sum(state <> 'FINISHED') AS failed, sum(" RESULTS_WRONG_OUTPUT_SQL ") AS wrong_output,"
+        "    avg(job_lost_work_ns) / 3.6e12 AS lost_slot_hours,"
+        "    avg(effective_delay_ns) / 6e10 AS delay_min,"
+        "    avg(coalesce(io_faultless_event_store_bytes, io_event_store_bytes)) AS bytes_written,"
+        "    avg(coalesce(io_faultless_server_requests, " RESULTS_REQUESTS_SQL ")) AS requests,"
+        "    point_role.is_current, is_recommended, point.id AS point_id, lost_change_percent,"
+        "    lost_change_low_percent, lost_change_high_percent, point_role.verdict,"
+        "    point_role.reason, is_common, condition_label,"
+        "    avg(io_faultless_event_store_bytes) AS faultless_bytes,"
+        "    avg(io_faultless_server_requests) AS faultless_requests,"
+        "    lost_change_state, is_on_front,"
+        // The advice of an earlier rule can be harmful.
+        "    iif(sweep.selection <> %u, 'none', point_role.status) AS status"
+        "  FROM point JOIN sweep ON sweep.id = point.sweep_id JOIN run ON run.point_id = point.id"
+        "  LEFT JOIN point_origin ON point_origin.point_id = point.id"
+        "  LEFT JOIN point_role ON point_role.point_id = point.id GROUP BY point.id",
+        columns, RESULTS_SELECTION_VERSION);
+    results_text_format(
+        sql,
+        "  UNION ALL SELECT sweep.name%s, a.failure, a.runs, a.failed, a.wrong_output,"
+        "    a.lost_slot_hours, a.delay_min, usual.bytes_written, usual.requests, 0, 1, NULL,"
+        "    NULL, NULL, NULL, 'recommended', 'the advice has other options than any point', 0,"
+        "    condition_label, usual.bytes_written, usual.requests, NULL, NULL, point_role.status"
+        "  FROM sweep JOIN (" ANSWERS_SQL ") AS answer ON answer.sweep = sweep.name"
+        "  JOIN point ON sweep_id = sweep.id AND label = json_extract(content, '$.similar_point')"
+        "  JOIN point_origin ON point_origin.point_id = point.id"
+        "  JOIN point_role ON point_role.point_id = point.id AND point_role.status = 'change'"
+        "  JOIN v_advice AS usual ON usual.sweep = sweep.name AND usual.is_recommended"
+        "  JOIN v_advice_failure AS a ON a.sweep = sweep.name AND a.is_recommended"
+        "    AND a.failure = json_extract(content, '$.failure')"
+        "  WHERE json_extract(content, '$.point') IS NULL AND kind = 'sweep';\n",
+        advised_columns, RESULTS_SELECTION_VERSION);
+}
+
+// `columns` selects a point's value of each axis, and `names` lists these columns of v_point. Both
+// start with ", " unless they are empty.
+static void define_runs(struct results_text *sql, const char *columns, const char *names)
+{
+    results_text_format(
+        sql,
+        "CREATE VIEW v_point AS"
+        "  SELECT point.id AS point_id, sweep.name AS sweep, point.label AS point, point.profile%s"
+        // Queries that rank or average these views must not mix in other types of failure.
+        "  FROM point JOIN sweep ON sweep.id = point.sweep_id"
+        "  WHERE sweep.id NOT IN (" RESULTS_SENSITIVITY_SWEEPS_SQL ");\n"
+        "CREATE VIEW v_run AS"
+        "  SELECT v_point.sweep, v_point.point%s, run.*"
+        "  FROM run JOIN v_point ON v_point.point_id = run.point_id;\n"
+        "CREATE VIEW v_summary_failover AS"
+        "  SELECT v_point.sweep, v_point.point, v_point.profile%s, summary.*, metric.unit,"
+        "    metric.better"
+        "  FROM summary JOIN v_point ON v_point.point_id = summary.point_id"
+        "  JOIN metric ON metric.name = summary.metric WHERE summary.given = 'failover';\n"
+        "CREATE VIEW v_summary AS"
+        "  SELECT v_point.sweep, v_point.point, v_point.profile%s, summary.*, metric.unit,"
+        "    metric.better"
+        "  FROM summary JOIN v_point ON v_point.point_id = summary.point_id"
+        "  JOIN metric ON metric.name = summary.metric WHERE summary.given = 'all';\n",
+        columns, names, names, names);
+    results_text_add(sql,
+                     "CREATE VIEW v_fault AS"
+                     "  SELECT v_point.sweep, v_point.point, run.point_id, fault.n, fault.name,"
+                     "    count(*) AS runs, sum(injections > 0) AS injected,"
+                     "    iif(count(operations), sum(injections > 0 AND operations = 0), NULL)"
+                     "      AS without_operation"
+                     "  FROM fault JOIN run ON run.id = run_id JOIN v_point USING (point_id)"
+                     "  GROUP BY run.point_id, fault.n;\n");
 }
 
 static void add_drops(struct results_text *sql)
@@ -143,21 +272,20 @@ void results_database_drop_views(struct results_database *database)
 
 int results_database_views(struct results_database *database)
 {
-    struct results_text sql;
-    struct results_text columns;
-    struct results_text names;
+    struct results_text sql = {0};
+    struct results_text columns = {0};
+    struct results_text other = {0};
 
-    results_text_init(&sql);
-    results_text_init(&columns);
-    results_text_init(&names);
-    add_axes(database, &columns, &names);
     add_drops(&sql);
-    results_schema_views(&sql, results_text_string(&columns), results_text_string(&names));
+    define_advice(&sql);
+    add_axes(database, &columns, &other);
+    define_runs(&sql, results_text_string(&columns), results_text_string(&other));
     results_text_clear(&columns);
-    add_settings(database, &columns);
-    results_schema_settings(&sql, results_text_string(&columns));
+    results_text_clear(&other);
+    add_settings(database, &columns, &other);
+    define_settings(&sql, results_text_string(&columns), results_text_string(&other));
     results_text_release(&columns);
-    results_text_release(&names);
+    results_text_release(&other);
     results_script_text(database, &sql);
     return database->code;
 }

@@ -10,6 +10,7 @@
 #include "flink/hazards/keys.h"
 #include "results/run/history.h"
 #include "scenarios/loader/flink_keys.h"
+#include "scenarios/loader/redact.h"
 #include "scenarios/loader/storage_profiles.h"
 #include "util/allocate.h"
 #include "util/json.h"
@@ -200,6 +201,7 @@ enum advise_status advise_job_open(struct advise_job *job, const struct advise_i
         job->cache = campaign_cache_create(CACHE_BYTES);
         load_original(job, &original);
         find_base(job, &original);
+        job->n_common = job->base.n_sets;
         if (check_loaded(job, load(job, &job->scenario), &job->scenario)) {
             job->context = hazard_context_of_scenario(&job->scenario);
             job->input.rates.workers_per_node = job->scenario.config.cluster.workers_per_node;
@@ -340,58 +342,95 @@ void advise_variant_overrides(const struct advise_job *job, const struct advise_
     }
 }
 
-bool advise_job_load(struct advise_job *job, const struct advise_variant *variant,
-                     const struct advise_request *request, struct campaign_many *campaign)
+static bool is_replaced(const struct hazard_overrides *overrides, uint32_t index)
 {
-    struct campaign_trial *trials = util_calloc(request->n_failures, sizeof(*trials));
-    struct hazard_overrides sets = {0};
+    const size_t size = strcspn(overrides->sets[index], "=") + 1;
 
+    for (uint32_t i = index + 1; i < overrides->n_sets; i++) {
+        if (strncmp(overrides->sets[i], overrides->sets[index], size) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+char *advise_variant_options(const struct advise_job *job, const struct advise_variant *variant)
+{
+    const uint32_t first_base = variant->lacks_faults ? 1 : 0;
+    struct hazard_overrides sets = {0};
+    struct results_text text = {0};
+    struct results_json json;
+
+    advise_variant_overrides(job, variant, &sets);
+    results_json_init(&json, &text);
+    results_json_object(&json);
+    for (uint32_t i = 0; i < sets.n_sets; i++) {
+        struct results_text set = {0};
+
+        if ((i < first_base || i >= first_base + job->n_common) && !is_replaced(&sets, i)) {
+            scenario_set_redact(&set, sets.sets[i]);
+            const size_t size = strcspn(results_text_string(&set), "=");
+
+            set.data[size] = '\0';
+            results_json_put_string(&json, set.data, set.data + size + 1);
+        }
+        results_text_release(&set);
+    }
+    results_json_end_object(&json);
+    hazard_overrides_release(&sets);
+    (void)results_text_string(&text);
+    return text.data;
+}
+
+// --- experiments ---------------------------------------------------------------------------------
+
+bool advise_job_plan(struct advise_job *job, const struct advise_variant *variant,
+                     struct campaign_experiment experiment, struct campaign_many *campaign)
+{
     struct scenario_overrides overrides = *job->input.overrides;
+    struct hazard_overrides sets = {0};
     struct scenario *invalid = NULL;
+
+    memset(campaign, 0, sizeof(*campaign));
+    if (job->status != ADVISE_OK) {
+        return false;
+    }
     overrides.seed_given = true;
     overrides.seed = job->scenario.config.seed;
-    memset(campaign, 0, sizeof(*campaign));
     advise_variant_overrides(job, variant, &sets);
-    bool ok = job->status == ADVISE_OK;
-    for (uint32_t i = 0; ok && i < request->n_failures; i++) {
-        trials[i] = (struct campaign_trial){sets.sets, sets.n_sets, request->failures[i]};
-    }
-    if (ok) {
-        const struct campaign_experiment experiment = {.path = job->input.path,
-                                                       .overrides = &overrides,
-                                                       .trials = trials,
-                                                       .n_trials = request->n_failures,
-                                                       .runs = advise_variant_runs(job, variant),
-                                                       .sequences = request->sequences,
-                                                       .n_sequences = request->n_sequences,
-                                                       .checks_invariants =
-                                                           request->checks_invariants};
-        int status = campaign_experiment_load(campaign, &experiment, &invalid);
-        ok = check_loaded(job, status, invalid);
-    }
-    if (ok && request->usual != NULL) {
-        campaign_experiment_reuse(campaign, request->usual->runs, request->usual->n);
-    }
-    if (ok) {
-        campaign->cache = request->sequences == NULL ? job->cache : NULL; // those never repeat
-        campaign->omits_fingerprints = true;
-    }
+    experiment.path = job->input.path;
+    experiment.overrides = &overrides;
+    experiment.sets = sets.sets;
+    experiment.n_sets = sets.n_sets;
+    experiment.runs = advise_variant_runs(job, variant);
+    experiment.checks_invariants = variant->checks_invariants;
+    const int status = campaign_experiment_load(campaign, &experiment, &invalid);
+
     hazard_overrides_release(&sets);
-    free(trials);
-    return ok;
+    campaign->cache = experiment.sequences == NULL ? job->cache : NULL; // those never repeat
+    campaign->omits_fingerprints = true;
+    return check_loaded(job, status, invalid);
+}
+
+bool advise_job_load(struct advise_job *job, const struct advise_variant *variant,
+                     enum scenario_failure_type type, struct scenario *scenario)
+{
+    const struct scenario_failure failure = {.type = type};
+    struct campaign_many campaign;
+    const bool is_loaded = advise_job_plan(
+        job, variant, (struct campaign_experiment){.failures = &failure, .n_failures = 1},
+        &campaign);
+
+    *scenario = (struct scenario){0};
+    if (is_loaded) {
+        *scenario = campaign.cases[0].scenario;
+        campaign.cases[0].scenario = (struct scenario){0};
+    }
+    campaign_many_release(&campaign);
+    return is_loaded;
 }
 
 void advise_job_execute(struct advise_job *job, struct campaign_many *campaign)
 {
     job->status = job->input.execute(job->input.execute_context, campaign);
-}
-
-bool advise_job_run(struct advise_job *job, const struct advise_variant *variant,
-                    const struct advise_request *request, struct campaign_many *campaign)
-{
-    const bool is_loaded = advise_job_load(job, variant, request, campaign);
-    if (is_loaded) {
-        advise_job_execute(job, campaign);
-    }
-    return is_loaded;
 }

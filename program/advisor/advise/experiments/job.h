@@ -7,7 +7,7 @@
 #include "advisor/advise/experiments/rates.h"
 #include "campaigns/experiment.h"
 #include "flink/hazards/catalogue.h"
-#include "results/database/trials.h"
+#include "results/database/cell_store.h"
 #include "results/survey/survey.h"
 #include "scenarios/loader/sweep/sweep.h"
 
@@ -46,7 +46,7 @@ struct advise_input { // everything is borrowed
     const char *command;           // that repeats the advice, for a screen to add options to
     bool accepts_duplicates;       // as in struct hazard_context
     bool keeps_profile;            // a hardened scenario is not replaced by Flink
-    struct results_trials *stored; // trials to reuse and to add to; may be NULL
+    struct results_cell_store *stored; // cells to reuse and to add to; may be NULL
     const char *version;
     // Makes all runs of a campaign.
     enum advise_status (*execute)(void *context, struct campaign_many *campaign);
@@ -61,11 +61,6 @@ struct advise_input { // everything is borrowed
     void *execute_context; // of both
 };
 
-struct advise_runs { // plain data: it is copied between processes
-    uint64_t n;
-    struct results_observation runs[];
-};
-
 // What distinguishes the configuration of a trial. Zeroed, it is the current one.
 struct advise_variant {
     const struct hazard_report *plan; // fixes to apply; may be NULL
@@ -76,7 +71,8 @@ struct advise_variant {
     bool compacts;                    // each FileSink's committer waits for all its writers
     uint32_t runs;                    // 0: advise_few_runs
     const char *set;                  // a last override; may be NULL
-    const char *at;                   // as in struct scenario_failure
+    bool needs_records;               // so stored runs cannot serve
+    bool checks_invariants;
     const struct advise_rates *rates; // replace those of the input; may be NULL
     // By job, or NULL. Further failures then follow the first one, at the rates, for a job of this
     // duration.
@@ -84,7 +80,7 @@ struct advise_variant {
     const struct advise_trials *singles; // with `durations_ns`: the runs that those continue
     uint32_t job_index;                  // in both, if another process keeps the trials
     // Its runs without a failure, if another process keeps the trials. May be NULL or empty.
-    const struct advise_runs *usual;
+    const struct results_runs *usual;
 };
 
 struct advise_trial;
@@ -104,6 +100,7 @@ struct advise_fleet {
 struct advise_job {
     struct advise_input input;
     struct hazard_overrides base; // put the configuration into the scenario
+    uint32_t n_common;            // the first of those, before a fleet adds the job's own options
     struct scenario scenario;     // with its own faults
     struct hazard_context context;
     char note[160]; // where the configuration contradicts the scenario, or ""
@@ -129,24 +126,16 @@ bool advise_job_varies(const struct advise_job *job, const char *path);
 // Frees the job. Accepts a zeroed one.
 void advise_job_release(struct advise_job *job);
 
-struct advise_request {
-    const struct scenario_failure *failures;
-    uint32_t n_failures;
-    const struct campaign_sequence *sequences; // as in struct campaign_experiment
-    uint32_t n_sequences;
-    const struct advise_runs *usual; // the variant's runs without a failure; may be NULL
-    bool checks_invariants;
-};
-
-// Loads a variant with each failure of a request, as the cases of a campaign. Returns whether that
-// has succeeded. The campaign must be released in any case.
+// Loads a variant with a failure. Returns whether that has succeeded. The scenario must be released
+// in any case.
 bool advise_job_load(struct advise_job *job, const struct advise_variant *variant,
-                     const struct advise_request *request, struct campaign_many *campaign);
+                     enum scenario_failure_type type, struct scenario *scenario);
+// Loads the cells of a variant. `experiment` has their failures or sequences, and gets the rest
+// from the job. Returns as above, and the campaign must be released in any case.
+bool advise_job_plan(struct advise_job *job, const struct advise_variant *variant,
+                     struct campaign_experiment experiment, struct campaign_many *campaign);
 // Makes the runs of such a campaign. Errors go to the job's status.
 void advise_job_execute(struct advise_job *job, struct campaign_many *campaign);
-// Does both. Returns whether the campaign was started.
-bool advise_job_run(struct advise_job *job, const struct advise_variant *variant,
-                    const struct advise_request *request, struct campaign_many *campaign);
 // The runs of a trial, and those of one in which rare outcomes decide.
 uint32_t advise_few_runs(const struct advise_job *job);
 uint32_t advise_many_runs(const struct advise_job *job);
@@ -168,5 +157,7 @@ void advise_add_compaction(const struct model_config *config, struct hazard_over
 // Appends the overrides of a variant, which follow those of the input.
 void advise_variant_overrides(const struct advise_job *job, const struct advise_variant *variant,
                               struct hazard_overrides *overrides);
+// Returns those that the variant itself adds, as in struct results_cell_entry. The caller frees the text.
+char *advise_variant_options(const struct advise_job *job, const struct advise_variant *variant);
 
 #endif

@@ -54,8 +54,8 @@ static bool add_type(const struct estimation *e, uint32_t index,
                      const struct advise_exposure *exposure, enum scenario_failure_type type,
                      struct seed_totals *seeds, uint64_t n)
 {
-    const struct advise_runs *singles = advise_trial_runs(e->single.of[type], index);
-    const struct advise_runs *sequences = advise_trial_runs(e->sequences.of[type], index);
+    const struct results_runs *singles = advise_trial_runs(e->single.of[type], index);
+    const struct results_runs *sequences = advise_trial_runs(e->sequences.of[type], index);
     double share = exposure->of[type] / exposure->total;
     if (singles->n != n || (advise_needs_sequences(exposure) && sequences->n == 0)) {
         return false;
@@ -103,7 +103,7 @@ static void add_resubmissions(struct seed_totals *seeds, uint64_t n)
     }
 }
 
-static double margin_of(const struct seed_totals *seeds, const struct advise_runs *usual,
+static double margin_of(const struct seed_totals *seeds, const struct results_runs *usual,
                         enum advise_total total)
 {
     double *values = util_calloc(usual->n, sizeof(*values));
@@ -139,7 +139,8 @@ static struct advise_exposure exposure_of(const struct estimation *e, uint32_t i
 static struct advise_monthly estimate_job(const struct estimation *e, uint32_t index)
 {
     struct advise_exposure exposure = exposure_of(e, index);
-    const struct advise_runs *usual = advise_trial_runs(e->single.of[SCENARIO_FAILURE_NONE], index);
+    const struct results_runs *usual =
+        advise_trial_runs(e->single.of[SCENARIO_FAILURE_NONE], index);
     double spared =
         advise_needs_sequences(&exposure) ? det_exp(-exposure.total) : 1 - exposure.total;
     struct advise_monthly month = {.runs = (double)ADVISE_NS_PER_MONTH /
@@ -149,7 +150,7 @@ static struct advise_monthly estimate_job(const struct estimation *e, uint32_t i
     for (uint64_t i = 0; i < usual->n; i++) {
         add_run(e, &seeds[i], e->has_history ? spared - 1 : spared, &usual->runs[i]);
     }
-    const struct advise_runs *own =
+    const struct results_runs *own =
         advise_trial_runs(e->single.of[SCENARIO_FAILURE_SCENARIO], index);
 
     is_complete = is_complete && (!e->has_history || own->n == usual->n);

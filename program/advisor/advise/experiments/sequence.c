@@ -24,7 +24,7 @@ struct process {
     const struct advise_job *job;
     struct advise_exposure exposure;
     enum scenario_failure_type first;
-    const struct advise_runs *singles;
+    const struct results_runs *singles;
 };
 
 bool advise_needs_sequences(const struct advise_exposure *exposure)
@@ -155,9 +155,9 @@ static uint32_t count_sequences(const struct process *p)
     return n * (uint32_t)fmax(1, SEQUENCES_PER_RUN_MAX * share * (1 - det_exp(-p->exposure.total)));
 }
 
-struct advise_runs *advise_simulate_sequences(struct advise_job *job,
-                                              const struct advise_variant *variant,
-                                              enum scenario_failure_type first)
+struct results_runs *advise_simulate_sequences(struct advise_job *job,
+                                               const struct advise_variant *variant,
+                                               enum scenario_failure_type first)
 {
     struct process p = {job,
                         advise_exposure_of(advise_variant_rates(job, variant),
@@ -168,21 +168,24 @@ struct advise_runs *advise_simulate_sequences(struct advise_job *job,
         return NULL;
     }
     uint32_t n = count_sequences(&p);
-    struct advise_runs *runs = util_calloc(1, advise_runs_size(n));
+    struct results_runs *runs = util_calloc(1, results_runs_size(n));
     struct batch *batch = util_malloc(sizeof(*batch));
     struct scenario_failure failures[SCENARIO_FAILURE_COUNT];
     bool ok = true;
     for (uint32_t done = 0; ok && done < n; done += BATCH_RUNS) {
-        const struct advise_request request = {.failures = list_failures(&p, failures),
-                                               .n_failures = 1,
-                                               .sequences = batch->sequences,
-                                               .n_sequences =
-                                                   n - done < BATCH_RUNS ? n - done : BATCH_RUNS};
+        const struct campaign_experiment request = {
+            .failures = list_failures(&p, failures),
+            .n_failures = 1,
+            .sequences = batch->sequences,
+            .n_sequences = n - done < BATCH_RUNS ? n - done : BATCH_RUNS};
         struct campaign_many campaign;
         for (uint32_t i = 0; i < request.n_sequences; i++) {
             batch->ends[i] = draw_sequence(&p, done + i, &batch->sequences[i]);
         }
-        ok = advise_job_run(job, variant, &request, &campaign) && job->status == ADVISE_OK;
+        if (advise_job_plan(job, variant, request, &campaign)) {
+            advise_job_execute(job, &campaign);
+        }
+        ok = job->status == ADVISE_OK;
         for (uint32_t i = 0; i < request.n_sequences; i++) {
             if (ok && campaign_experiment_observe(&campaign, i, &runs->runs[runs->n]) > 0) {
                 end_with_failures(&campaign.runs[i].record, batch->ends[i], &runs->runs[runs->n++]);

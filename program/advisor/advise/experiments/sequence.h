@@ -32,8 +32,8 @@ struct advise_weights advise_weigh_run(const struct advise_exposure *exposure,
 bool advise_needs_sequences(const struct advise_exposure *exposure);
 // Simulates the sequences of the n runs of this type in variant->singles. Sequence i belongs to run
 // i % n. Returns NULL if the job needs none, and after an error. The caller frees the result.
-struct advise_runs *advise_simulate_sequences(struct advise_job *job,
-                                              const struct advise_variant *variant,
-                                              enum scenario_failure_type first);
+struct results_runs *advise_simulate_sequences(struct advise_job *job,
+                                               const struct advise_variant *variant,
+                                               enum scenario_failure_type first);
 
 #endif

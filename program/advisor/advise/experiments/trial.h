@@ -16,9 +16,12 @@
 unsigned advise_tested_types(const struct advise_job *job);
 
 struct advise_trial {
-    char *key; // identifies the variant
+    char *key;     // identifies the variant
+    char *options; // as in struct results_cell_entry
+    uint32_t runs; // that were asked for
+    bool is_sequence;
     enum scenario_failure_type type;
-    struct advise_runs **jobs;        // NULL entries: not simulated
+    struct results_runs **jobs;       // NULL entries: not simulated
     const struct advise_trial *usual; // the variant's earlier trial without a failure, or NULL
     // The record of each run of a single job, or NULL. Simulated crashes always have them.
     struct results_record *records;
@@ -35,13 +38,12 @@ struct advise_trials advise_simulate(struct advise_job *job, const struct advise
                                      unsigned types);
 // Frees the trials of a job.
 void advise_trials_release(struct advise_job *job);
-// Appends a text that identifies the runs of a variant.
-void advise_variant_key(const struct advise_job *job, const struct advise_variant *variant,
-                        struct results_text *key);
-// The size of n runs with their header.
-size_t advise_runs_size(uint64_t n);
+// Returns a text that identifies a variant among those of its job. The caller frees it.
+char *advise_variant_key(const struct advise_job *job, const struct advise_variant *variant);
+// The failure of a trial, as the table `cell` names it.
+const char *advise_trial_failure(const struct advise_trial *trial);
 // The runs of one job of a trial; there may be none.
-const struct advise_runs *advise_trial_runs(const struct advise_trial *trial, uint32_t index);
+const struct results_runs *advise_trial_runs(const struct advise_trial *trial, uint32_t index);
 
 // Summarizes the runs of one job.
 struct results_summary advise_summarize_job(struct advise_job *job,

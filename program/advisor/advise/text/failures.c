@@ -278,7 +278,7 @@ static void add_remedy(const struct advice *advice, enum document_length from,
 static void add_pause(const struct advice *advice, struct document *document)
 {
     const struct hazard_context context = advice_context_with_plan(advice);
-    const struct advise_runs *runs =
+    const struct results_runs *runs =
         advise_trial_runs(advice->rows[advice->chosen].trials.of[SCENARIO_FAILURE_PAUSED], 0);
     const int64_t granted_ns = advice->job.scenario.config.ha.session_granted_max_ns;
     const int64_t pause_ns = scenario_failure_pause_ns(&advice->job.input.failure);

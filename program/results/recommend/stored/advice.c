@@ -42,20 +42,26 @@ int sweep_advice_store(const struct sweep_advice *advice, const struct survey *s
         return survey->queries->code;
     }
     struct results_text members = {0};
+    struct results_text cells = {0};
 
+    results_text_bytes(&cells, advice->cells.data, advice->cells.size);
     results_text_bytes(&members, advice->json.data, advice->json.size);
     results_json_begin(&json, &content);
     results_json_put_u64(&json, "runs", survey->n_runs);
     results_json_put_string(&json, "status", tradeoff_status_name(advice->status));
     results_json_put_string(&json, "point", advice->point);
+    results_json_put_string(&json, "similar_point", advice->similar_point);
+    results_json_put_string(&json, "failure", advice->failure);
     results_json_put_u64(&json, "leading", advice->n_leading);
     results_judgement_json(&advice->judgement, &json);
     write_screen(&advice->screen, &json);
     results_json_end(&json);
     RESULTS_QUERY(survey->queries,
-                  "INSERT OR REPLACE INTO sweep_advice"
-                  " VALUES(?, '', 'answer', json_set(?, '$.members', json(?)))",
-                  survey->key, results_text_string(&content), results_text_string(&members));
+                  "INSERT OR REPLACE INTO sweep_advice VALUES(?, '', 'answer',"
+                  " json_set(?, '$.members', json(?), '$.cells', json(?)))",
+                  survey->key, results_text_string(&content), results_text_string(&members),
+                  results_text_string(&cells));
+    results_text_release(&cells);
     results_text_release(&members);
     results_text_release(&content);
     return survey->queries->code;
@@ -177,6 +183,7 @@ void sweep_advice_release(struct sweep_advice *advice)
     free(advice->point);
     document_release(&advice->screen);
     results_text_release(&advice->json);
+    results_text_release(&advice->cells);
     results_judgement_release(&advice->judgement);
     *advice = (struct sweep_advice){0};
 }

@@ -14,6 +14,10 @@ enum tradeoff_status { TRADEOFF_NONE, TRADEOFF_KEEP, TRADEOFF_CHANGE, TRADEOFF_S
 struct sweep_advice { // starts zeroed
     enum tradeoff_status status;
     char *point; // the stored label of the point with exactly the advised values; or NULL
+    // Only written, for the views: the most similar point, the failure type of the sweep, and a
+    // JSON object with the cells of each choice.
+    const char *similar_point, *failure;
+    struct results_text cells;
     struct document screen;
     uint32_t n_leading;       // the blocks that come before the tables of the sweep
     struct results_text json; // an object, whose members belong to the JSON of the sweep
