@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "advisor/advise/sweep_file.h"
+#include "advisor/advise/default_sweep.h"
 #include "advisor/sweep_steps.h"
 #include "campaigns/pool/pool.h"
 #include "cli/inputs/sweep.h"

@@ -147,7 +147,7 @@ class Fleet(unittest.TestCase):
         whole = self.answer('--db', 'whole.db')
         process = subprocess.Popen(self.command('--db', 'killed.db', '-j', '1'), cwd=self.folder,
                                    stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-        while process.poll() is None and self.ask('killed.db', 'SELECT 1 FROM fleet_runs') == []:
+        while process.poll() is None and self.ask('killed.db', 'SELECT 1 FROM cell') == []:
             time.sleep(0.01)
         process.send_signal(signal.SIGKILL)
         process.wait()
@@ -160,8 +160,9 @@ class Fleet(unittest.TestCase):
         shutil.copy(self.path('jobs', names[0]), self.path('jobs', 'same'))
         first = self.answer()
         self.ask('jobs.db', 'CREATE TABLE computed(name)')
-        self.ask('jobs.db', 'CREATE TRIGGER log AFTER INSERT ON fleet_runs'
-                            ' BEGIN INSERT INTO computed VALUES(new.name); END')
+        self.ask('jobs.db', 'CREATE TRIGGER log AFTER INSERT ON cell_run'
+                            ' BEGIN INSERT INTO computed SELECT job FROM cell'
+                            ' WHERE id = new.cell_id; END')
         os.utime(self.path('jobs', names[0]))
         self.assertEqual(self.answer(), first)
         shutil.copy(self.path('jobs', names[2]), self.path('jobs', names[1]))
@@ -218,7 +219,8 @@ class Fleet(unittest.TestCase):
 
     def test_a_damaged_cache_is_rebuilt(self):
         first = self.answer()
-        self.ask('jobs.db', 'UPDATE fleet_runs SET reply = zeroblob(length(reply))')
+        self.ask('jobs.db', 'UPDATE fleet_decision SET content = zeroblob(length(content))')
+        self.ask('jobs.db', 'DELETE FROM cell_run WHERE replication = 5')
         self.assertEqual(self.answer(), first)
 
     def test_the_options_suit_every_job(self):

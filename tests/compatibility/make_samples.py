@@ -32,7 +32,7 @@ import time
 DONE_BEFORE_THE_KILL = 12
 TUNED_RUNS = '10'
 COMMITTER_RUNS = '40'
-TRIALS_KEPT = 8
+CELL_RUNS_KEPT = 8
 SWEEPS = ('options', 'conditions', 'instant', 'filesink', 'harmful', 'withheld', 'no-gain',
           'omitted-axis', 'open-issue', 'cluster-sizes')
 FROM_INPUTS = {
@@ -87,10 +87,9 @@ def make_sweep(recoup: str, source: str, folder: str, name: str, *arguments: str
     path = os.path.join(folder, name + '.db')
     subprocess.run([recoup, 'sweep', *arguments, '--exit-zero', '--db', path], cwd=source,
                    check=True, stdout=subprocess.DEVNULL)
-    # With gzip, all trials or no VACUUM, it would exceed the repository's size limit for files.
-    # No other build can use the trials, so a few of them show that the table is kept.
+    # With gzip, all runs of the advice or no VACUUM, it would exceed the repository's size limit.
     connection = sqlite3.connect(path, isolation_level=None)
-    connection.execute('DELETE FROM trial WHERE rowid > ?', (TRIALS_KEPT,))
+    connection.execute('DELETE FROM cell_run WHERE replication >= ?', (CELL_RUNS_KEPT,))
     connection.execute('VACUUM')
     connection.close()
     with open(path, 'rb') as database, open(os.path.join(source, name + '.db.xz'), 'wb') as stream:

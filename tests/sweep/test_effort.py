@@ -21,12 +21,12 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / 'bench'))
 from scale import SCENARIO  # noqa: E402 - found through the line above
 
 VARY = 'job.yaml', '--vary=min-pause=10s', '--runs=10'
-JUDGED = 40  # the runs with the scenario's own faults, which give the verdict and are not stored
+JUDGED = 40  # the runs with the scenario's own faults, whose records give the verdict
 # With a tiny cache, the changed pages reach the file before the commit.
 INTERRUPT_COMMIT = '''import os, sqlite3
 connection = sqlite3.connect('job.db')
 connection.execute('PRAGMA cache_size = 1')
-connection.execute('UPDATE trial SET runs = zeroblob(100000)')
+connection.execute('UPDATE cell_run SET cause = hex(zeroblob(500))')
 os._exit(0)'''
 
 
@@ -72,7 +72,7 @@ class Stored(Counted):
         self.assertEqual(self.content('job.db'), first)
         self.assertEqual(self.databases(), ['job.db'])
 
-    def test_a_kill_within_a_commit_loses_no_trial(self):
+    def test_a_kill_within_a_commit_loses_no_cell(self):
         self.count(*VARY)
         subprocess.run([sys.executable, '-c', INTERRUPT_COMMIT], cwd=self.user.folder, check=True)
         self.assertTrue((self.user.folder / 'job.db-journal').exists())
@@ -86,7 +86,7 @@ class Stored(Counted):
 
     def test_another_job_gets_no_stored_result(self):
         self.count(*VARY)
-        kept = self.content('job.db')[0], self.user.sql('job.db', 'SELECT * FROM trial')
+        kept = self.content('job.db')[0], self.user.sql('job.db', 'SELECT * FROM cell_run')
         changes = [('job.yaml', JOB.replace('60 s', '61 s'), ()), ('flink.yaml', UNFIXED, ()),
                    ('flink.yaml', UNFIXED, ('--longest-pause=12s',))]
         for n, (name, text, words) in enumerate(changes, start=2):
@@ -95,13 +95,15 @@ class Stored(Counted):
             self.count(*VARY, *words, f'--db=fresh-{n}.db')
             self.assertEqual(self.content(f'job-{n}.db'), self.content(f'fresh-{n}.db'))
         self.assertEqual(self.content('job.db')[0], kept[0])
-        self.assertTrue(self.user.sql('job.db', 'SELECT * FROM trial') == kept[1])
+        self.assertTrue(self.user.sql('job.db', 'SELECT * FROM cell_run') == kept[1])
 
-    def test_damaged_trials_are_simulated_again(self):
+    def test_damaged_cells_are_simulated_again(self):
         self.count(*VARY)
         first = self.content('job.db')
-        for damage in "x''", 'substr(runs, 1, 40)', 'zeroblob(length(runs))':
-            self.user.sql('job.db', f'UPDATE trial SET runs = {damage} WHERE rowid % 3 = 0')
+        for damage in ('DELETE FROM cell_run WHERE replication = 3',
+                       "UPDATE cell_run SET outcome = 'x' WHERE replication = 0",
+                       'DELETE FROM cell'):
+            self.user.sql('job.db', damage)
             self.assertGreater(self.count(*VARY), JUDGED)
             self.assertEqual(self.content('job.db'), first)
         self.assertEqual(self.count(*VARY), JUDGED)
@@ -112,7 +114,8 @@ class Stored(Counted):
         self.user.run('run', 'job.yaml', '--db=job.db')
         with contextlib.closing(sqlite3.connect(self.user.folder / 'job.db')) as database, database:
             database.execute('ATTACH ? AS whole', [str(self.user.folder / 'whole.db')])
-            database.execute('INSERT INTO trial SELECT * FROM whole.trial WHERE rowid <= 20')
+            database.execute("INSERT INTO cell SELECT * FROM whole.cell WHERE options = '{}'")
+            database.execute('INSERT INTO cell_run SELECT * FROM whole.cell_run')
         self.assertIn(self.count(*VARY), range(1, whole - 100))
         self.assertEqual(self.user.json('recommend', 'job.db'), self.content('whole.db')[1])
 
@@ -122,11 +125,14 @@ class Stored(Counted):
         self.user.run('sweep', 'job.yaml', '--vary=min-pause=soon', codes=(2,))
         self.assertEqual(self.databases(), [])
 
-    def test_a_merge_has_no_trials(self):
+    def test_a_merge_keeps_the_table_of_the_advice(self):
         self.count(*VARY)
         self.user.run('merge', 'merged.db', 'job.db')
         self.assertEqual(self.content('merged.db'), self.content('job.db'))
-        self.assertEqual(self.user.sql('merged.db', 'SELECT count(*) FROM trial'), [(0,)])
+        merged, first = (self.user.sql(name, 'SELECT * FROM v_advice')
+                         for name in ('merged.db', 'job.db'))
+        self.assertGreater(len(first), 1)
+        self.assertEqual(merged, first)
 
 
 class Killed(Counted):

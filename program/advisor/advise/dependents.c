@@ -13,7 +13,6 @@
 #include "scenarios/loader/redact.h"
 #include "util/allocate.h"
 #include "util/array.h"
-#include "util/json.h"
 #include "util/names.h"
 
 // The timeouts that depend on each other. If several are varied, the first of them moves the rest,
@@ -182,9 +181,8 @@ static bool can_move(const struct rows *rows, const char *key)
            find_axis(rows->sweep, key) == NULL;
 }
 
-static void write_moving_options(const struct rows *rows, struct results_text *text)
+static void draft_moving_options(const struct rows *rows, struct scenario_sweep_draft *with)
 {
-    const char *heading = "    with-fixes:\n";
     for (uint32_t k = 0; k < scenario_flink_keys_count(); k++) {
         const char *key = scenario_flink_keys_at(k)->option.key;
         bool is_set = hazard_plan_option(&rows->advice->proposed, key) != NULL;
@@ -194,13 +192,11 @@ static void write_moving_options(const struct rows *rows, struct results_text *t
         if (!is_set || !can_move(rows, key)) {
             continue;
         }
-        results_text_format(text, "%s      - {path: config.%s, values: [", heading, key);
+        struct scenario_sweep_draft *values = scenario_draft_axis(with, NULL, key, NULL);
         for (uint32_t i = 0; i < rows->n_plans; i++) {
-            results_text_add(text, i > 0 ? ", " : "");
-            results_text_add(text, value_with(rows->advice, &rows->plans[i], key).text);
+            scenario_draft_text(values, NULL, "%s",
+                                value_with(rows->advice, &rows->plans[i], key).text);
         }
-        results_text_add(text, "]}\n");
-        heading = "";
     }
 }
 
@@ -212,21 +208,38 @@ static void release_rows(struct rows *rows)
     free(rows->plans);
 }
 
-// The sweep cannot add the scenario's own value to such an axis. Returns whether it is new.
-static bool add_value(struct rows *rows, int64_t *values, int64_t ns)
+// The sweep cannot add the scenario's own value to such an axis.
+static void add_value(struct rows *rows, int64_t *values, int64_t ns)
 {
     for (uint32_t i = 0; i < rows->n_plans; i++) {
         if (values[i] == ns) {
-            return false;
+            return;
         }
     }
     values[rows->n_plans] = ns;
     build_timeout_plan(rows->advice, rows->key, ns, &rows->plans[rows->n_plans++]);
-    return true;
 }
 
-void advice_write_dependents(const struct advice *advice, const struct scenario_sweep *sweep,
-                             const struct scenario_axis *axis, struct results_text *text)
+// The values of the axis keep their labels, and the scenario's own follow them.
+static void draft_values(const struct scenario_axis *axis, const int64_t *values_ns, uint32_t n,
+                         struct scenario_sweep_draft *list)
+{
+    for (uint32_t v = 0; v < axis->n_values; v++) {
+        struct scenario_sweep_draft *value = scenario_draft_map(list, NULL);
+
+        scenario_draft_text(value, "label", "%s", axis->values[v].label);
+        scenario_draft_text(value, "value", "%s", axis->values[v].text);
+    }
+    for (uint32_t v = axis->n_values; v < n; v++) {
+        char own[SCENARIO_UNITS_TEXT];
+
+        scenario_units_duration_text(values_ns[v], own);
+        scenario_draft_text(list, NULL, "%s", own);
+    }
+}
+
+void advice_draft_dependents(const struct advice *advice, const struct scenario_sweep *sweep,
+                             const struct scenario_axis *axis, struct scenario_sweep_draft *axes)
 {
     const char *key = scenario_flink_key_of_path(axis->path);
 
@@ -239,31 +252,21 @@ void advice_write_dependents(const struct advice *advice, const struct scenario_
     const size_t room = (size_t)axis->n_values + 2;
     int64_t *values = util_calloc(room, sizeof(*values));
     struct rows rows = {advice, sweep, key, util_calloc(room, sizeof(*rows.plans)), 0};
-    struct results_text listed = {0};
-    struct results_text moving = {0};
+    struct scenario_sweep_draft with = {0};
+    struct scenario_sweep_draft *item;
 
     for (uint32_t v = 0; v < axis->n_values; v++) {
         values[v] = axis->values[v].number;
         build_timeout_plan(advice, key, values[v], &rows.plans[rows.n_plans++]);
-        results_text_add(&listed, v > 0 ? ", {label: " : "{label: ");
-        util_yaml_scalar(&listed, axis->values[v].label);
-        results_text_format(&listed, ", value: %s}", axis->values[v].text);
     }
     for (size_t i = 0; i < sizeof(own_ns) / sizeof(own_ns[0]); i++) {
-        char own[SCENARIO_UNITS_TEXT];
-
-        if (add_value(&rows, values, own_ns[i])) {
-            scenario_units_duration_text(own_ns[i], own);
-            results_text_format(&listed, ", %s", own);
-        }
+        add_value(&rows, values, own_ns[i]);
     }
-    write_moving_options(&rows, &moving);
-    if (moving.size > 0) {
-        results_text_format(text, "  - path: config.%s\n    values: [%s]\n%s", key,
-                            results_text_string(&listed), results_text_string(&moving));
+    draft_moving_options(&rows, &with);
+    if (with.first != NULL) {
+        draft_values(axis, values, rows.n_plans, scenario_draft_axis(axes, NULL, key, &item));
+        scenario_draft_list(item, "with-fixes")->first = with.first;
     }
-    results_text_release(&listed);
-    results_text_release(&moving);
     release_rows(&rows);
     free(values);
 }

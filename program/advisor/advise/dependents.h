@@ -12,8 +12,8 @@
 bool advice_has_unlisted_timeout(const struct scenario_sweep *sweep);
 // Appends an axis of a sweep as an item of `axes` with the key `with-fixes`, if other options move
 // with it.
-void advice_write_dependents(const struct advice *advice, const struct scenario_sweep *sweep,
-                             const struct scenario_axis *axis, struct results_text *text);
+void advice_draft_dependents(const struct advice *advice, const struct scenario_sweep *sweep,
+                             const struct scenario_axis *axis, struct scenario_sweep_draft *axes);
 // Whether a sweep, which may be NULL, varies an option of a restart strategy that the job has and
 // that the fixes would replace.
 bool advice_varies_restart_strategy(const struct hazard_context *context,

@@ -10,7 +10,6 @@
 
 #include "flink/hazards/check.h"
 #include "flink/hazards/timeouts.h"
-#include "util/json.h"
 #include "util/sort.h"
 
 #define ROWS_MAX 4u
@@ -137,66 +136,78 @@ static void list_rows(struct table *t, struct hazard_check *planned)
     util_sort(t->rows, t->n_rows, sizeof(t->rows[0]), is_shorter, t);
 }
 
-// --- the file ------------------------------------------------------------------------------------
+// --- the sweeps ----------------------------------------------------------------------------------
 
-static void write_values(const struct table *t, enum timeout timeout, struct results_text *text)
+static void draft_values(const struct table *t, enum timeout timeout,
+                         struct scenario_sweep_draft *list)
 {
     for (uint32_t i = 0; i < t->n_rows; i++) {
-        results_text_format(text, "%s%s", i > 0 ? ", " : "",
-                            hazard_duration(t->rows[i].ns[timeout]).text);
+        scenario_draft_text(list, NULL, "%s", hazard_duration(t->rows[i].ns[timeout]).text);
     }
 }
 
-static void write_axis(const struct table *t, const char *name, struct results_text *text)
+static void draft_timeout_axis(const struct table *t, const char *name,
+                               struct scenario_sweep_draft *axes)
 {
-    const char *heading = "        with:\n";
-    results_text_format(text,
-                        "    axes:\n      - name: %s\n        path: config.%s\n        values: [",
-                        name, t->keys[t->timeout]);
-    write_values(t, t->timeout, text);
-    results_text_add(text, "]\n");
+    struct scenario_sweep_draft *axis;
+
+    draft_values(t, t->timeout, scenario_draft_axis(axes, name, t->keys[t->timeout], &axis));
+    struct scenario_sweep_draft *with = scenario_draft_list(axis, "with");
+
     for (enum timeout other = 0; other < TIMEOUTS; other++) {
         uint32_t i = 0;
         while (i < t->n_rows && t->rows[i].ns[other] == t->planned.ns[other]) {
             i++;
         }
         if (other != t->timeout && i < t->n_rows) {
-            results_text_format(text, "%s          - {path: config.%s, values: [", heading,
-                                t->keys[other]);
-            write_values(t, other, text);
-            results_text_add(text, "]}\n");
-            heading = "";
+            draft_values(t, other, scenario_draft_axis(with, NULL, t->keys[other], NULL));
         }
     }
 }
 
-static void write_table(const struct table *t, const char *name, struct results_text *text)
+static void draft_failure_axis(const struct table *t, struct scenario_sweep_draft *axis)
 {
     const struct advise_job *job = &t->advice->job;
     const struct hazard_timeout_sides sides = hazard_timeout_sides(t->keys[t->timeout]);
-    int64_t granted_ns = job->scenario.config.ha.session_granted_max_ns;
-    // These rows choose nothing, so they do without the runs that rare outcomes need.
-    results_text_format(text, "  - name: %s\n    replications: %" PRIu32 "\n", name,
-                        job->input.has_given_seeds ? job->input.seeds : advise_few_runs(job));
-    if (t->timeout == SESSION && granted_ns > 0 &&
-        granted_ns < t->rows[t->n_rows - 1].ns[SESSION]) {
-        results_text_format(text,
-                            "    about: ZooKeeper grants at most %s (ha.session-granted-max).\n",
-                            hazard_duration(granted_ns).text);
-    }
-    write_axis(t, name, text);
-    results_text_add(text, "      - name: failure\n        path: faults\n        values:\n");
+
+    scenario_draft_text(axis, "name", "failure");
+    scenario_draft_text(axis, "path", "faults");
+    struct scenario_sweep_draft *values = scenario_draft_list(axis, "values");
+
     // The failure that the timeout exists for comes first.
     for (int i = 0; i < 2; i++) {
         const struct scenario_failure failure = {.type = (i == 0) == (t->timeout == RESTART_DELAY)
                                                              ? sides.harmed_if_shorter
                                                              : sides.harmed_if_longer,
                                                  .pause_ns = job->input.failure.pause_ns};
-        results_text_format(
-            text, "          - {label: %s, value: ", scenario_failure_info(failure.type)->word);
-        scenario_failure_faults(&job->scenario, &failure, text);
-        results_text_add(text, "}\n");
+        struct scenario_sweep_draft *value = scenario_draft_map(values, NULL);
+        struct results_text faults = {0};
+
+        scenario_failure_faults(&job->scenario, &failure, &faults);
+        scenario_draft_text(value, "label", "%s", scenario_failure_info(failure.type)->word);
+        scenario_draft_value(value, "value", results_text_string(&faults));
+        results_text_release(&faults);
     }
+}
+
+static void draft_table(const struct table *t, const char *name, struct scenario_sweep_draft *sweep)
+{
+    const struct advise_job *job = &t->advice->job;
+    int64_t granted_ns = job->scenario.config.ha.session_granted_max_ns;
+
+    scenario_draft_text(sweep, "name", "%s", name);
+    // These rows choose nothing, so they do without the runs that rare outcomes need.
+    scenario_draft_text(sweep, "replications", "%" PRIu32,
+                        job->input.has_given_seeds ? job->input.seeds : advise_few_runs(job));
+    if (t->timeout == SESSION && granted_ns > 0 &&
+        granted_ns < t->rows[t->n_rows - 1].ns[SESSION]) {
+        scenario_draft_text(sweep, "about", "ZooKeeper grants at most %s (ha.session-granted-max).",
+                            hazard_duration(granted_ns).text);
+    }
+    struct scenario_sweep_draft *axes = scenario_draft_list(sweep, "axes");
+
+    draft_timeout_axis(t, name, axes);
+    draft_failure_axis(t, scenario_draft_map(axes, NULL));
 }
 
 static bool can_vary(const struct table *t, struct hazard_check *planned)
@@ -217,7 +228,7 @@ static bool can_vary(const struct table *t, struct hazard_check *planned)
            (t->timeout == HEARTBEAT || hazard_ha(planned) == MODEL_HA_KUBERNETES);
 }
 
-void advice_write_timeout_sweeps(struct advice *advice, struct results_text *text)
+void advice_draft_timeout_sweeps(struct advice *advice, struct scenario_sweep_draft *list)
 {
     static const char *const names[TIMEOUTS] = {[HEARTBEAT] = "heartbeat-timeout",
                                                 [LEASE] = "lease-duration",
@@ -231,15 +242,12 @@ void advice_write_timeout_sweeps(struct advice *advice, struct results_text *tex
                                KEY_RENEW_DEADLINE, KEY_SESSION_TIMEOUT, KEY_ASK_TIMEOUT,
                                KEY_WORKER_WAIT, hazard_restart_delay_key(&planned),
                                KEY_MAX_BACKOFF}};
-    const char *heading = "sensitivity:\n";
     t.current = read_row(&t, NULL);
     t.planned = read_row(&t, &advice->proposed);
     for (t.timeout = 0; t.timeout < TIMEOUTS; t.timeout++) {
         if (names[t.timeout] != NULL && can_vary(&t, &planned)) {
             list_rows(&t, &planned);
-            results_text_add(text, heading);
-            write_table(&t, names[t.timeout], text);
-            heading = "";
+            draft_table(&t, names[t.timeout], scenario_draft_map(list, NULL));
         }
     }
 }

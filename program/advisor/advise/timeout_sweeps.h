@@ -7,7 +7,7 @@
 
 #include "advisor/advise/advice.h"
 
-// Appends the key `sensitivity` of the default sweep, unless no timeout can be varied.
-void advice_write_timeout_sweeps(struct advice *advice, struct results_text *text);
+// Appends an item of `sensitivity` for each timeout that can be varied.
+void advice_draft_timeout_sweeps(struct advice *advice, struct scenario_sweep_draft *list);
 
 #endif

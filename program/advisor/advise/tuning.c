@@ -6,10 +6,9 @@
 #include <string.h>
 
 #include "advisor/advise/advice.h"
-#include "advisor/advise/sweep_file.h"
+#include "advisor/advise/default_sweep.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/print.h"
-#include "importers/import.h"
 #include "results/recommend/text/text.h"
 
 // Returns false if the path is no option that can be pasted.
@@ -160,15 +159,12 @@ void advice_tune(struct advice *advice)
     struct advise_job *job = &advice->job;
     const struct hazard_context context = advice_context_with_all_fixes(advice);
     struct scenario_sweep sweep = {0};
-    struct results_text text = {0};
 
     if (!job->input.tunes || job->input.sweep == NULL || job->status != ADVISE_OK ||
         !hazard_recovers(&(struct hazard_check){.context = &context})) {
         return;
     }
-    advice_write_sweep(advice, job->input.path, false, &text);
-    (void)advice_load_sweep(advice, &text, NULL, results_import_scenario, &sweep);
+    (void)advice_load_sweep(advice, job->input.path, NULL, &sweep);
     job->status = job->input.sweep(job->input.execute_context, job, &sweep, take, advice);
     scenario_sweep_release(&sweep);
-    results_text_release(&text);
 }

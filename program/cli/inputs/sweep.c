@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "advisor/advise/sweep_file.h"
+#include "advisor/advise/default_sweep.h"
 #include "campaigns/scenario_files.h"
 #include "cli/inputs/pipes.h"
 #include "cli/output.h"
@@ -26,7 +26,7 @@ static void complain_of_messages(const struct scenario_message *messages, uint32
 {
     for (uint32_t i = 0; i < n_messages; i++) {
         struct scenario_message message = messages[i];
-        // The user never sees the generated sweep file, so a position in it is useless.
+        // The default sweep is no file, so a position in it is useless.
         if (message.file != NULL && strcmp(message.file, ADVICE_SWEEP_NAME) == 0) {
             message = (struct scenario_message){.file = "recoup", .text = message.text};
         }
@@ -51,19 +51,19 @@ static int print_messages(const struct scenario_sweep *sweep, int status)
 }
 
 static int add_advised_fixes(struct cli_advisor *advisor, struct advice_sweep_job *advised,
-                             const struct scenario_sweep_flags *flags, struct scenario_sweep *sweep)
+                             struct scenario_sweep_source source, struct scenario_sweep *sweep)
 {
-    struct results_text plan = {0};
+    struct scenario_sweep_draft plan = {0};
 
     advisor->has_sweep_file = true;
     advice_plan_sweep(advised, sweep, cli_advisor_input(advisor));
     int code = cli_advisor_check(advisor, &advised->advice.job);
     if (code == CLI_DONE) {
-        advice_write_fixes(&advised->advice, sweep, &plan);
-        code = print_messages(sweep,
-                              scenario_sweep_add_plan(sweep, flags, results_text_string(&plan)));
+        advice_draft_plan(&advised->advice, sweep, &plan);
+        source.plan = &plan;
+        code = print_messages(sweep, scenario_sweep_add_plan(sweep, &source));
     }
-    results_text_release(&plan);
+    scenario_draft_release(&plan);
     return code;
 }
 
@@ -113,15 +113,18 @@ static int load_file(struct cli_advisor *advisor, struct advice_sweep_job *advis
         .failure = &failure,
         .config_paths = paths,
         .n_config_paths = n_paths,
-        .held = &arguments->held,
         .sets = overrides->scenario.sets,
         .n_sets = overrides->scenario.n_sets,
         .replications = (uint32_t)cli_arguments_number(arguments, "runs", 0),
         .seed = overrides->scenario.seed_given ? &overrides->scenario.seed : NULL,
         .is_advised = cli_arguments_value(arguments, "fixes") != NULL};
-    int status = scenario_sweep_import_with(sweep, path, results_import_scenario, &flags);
+    const struct scenario_sweep_source source = {.path = path,
+                                                 .importer = results_import_scenario,
+                                                 .held = &arguments->held,
+                                                 .flags = flags};
+    int status = scenario_sweep_import(sweep, &source);
     int code = status == SCENARIO_OK && sweep->is_advised
-                   ? add_advised_fixes(advisor, advised, &flags, sweep)
+                   ? add_advised_fixes(advisor, advised, source, sweep)
                    : print_messages(sweep, status);
     free((void *)paths);
     memcpy(sweep->today, overrides->scenario.today, sizeof(sweep->today));
@@ -183,16 +186,6 @@ static bool is_axis(const char *vary, const char *path)
     return strncmp(vary, path, strlen(path)) == 0 && vary[strlen(path)] == '=';
 }
 
-static bool has_axis(const struct hazard_overrides *vary, const char *path)
-{
-    for (uint32_t i = 0; i < vary->n_sets; i++) {
-        if (is_axis(vary->sets[i], path)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 // A printed sweep may be saved in any folder, so its configurations get absolute paths.
 static void add_absolute_configs(const char *list, struct hazard_overrides *vary)
 {
@@ -248,22 +241,6 @@ static int collect_axes(const struct cli_arguments *arguments, bool is_printed,
     return CLI_DONE;
 }
 
-static void write_sweep(struct advice *advice, const char *path,
-                        const struct hazard_overrides *vary, struct results_text *text)
-{
-    struct advise_job *job = &advice->job;
-    const struct hazard_overrides base = job->base;
-    bool has_configs = has_axis(vary, SCENARIO_SWEEP_CONFIG_AXIS);
-    // An assumed version of Flink must not override the version that each configuration states.
-    if (has_configs && base.n_sets > 0 &&
-        strncmp(base.sets[0], "profile=flink", strlen("profile=flink")) == 0) {
-        job->base.sets++;
-        job->base.n_sets--;
-    }
-    advice_write_sweep(advice, path, true, text);
-    job->base = base;
-}
-
 // `given` is the failure of --failure, or NULL.
 static int check_failure(const struct advise_job *job, const struct scenario_failure *given)
 {
@@ -277,14 +254,6 @@ static int check_failure(const struct advise_job *job, const struct scenario_fai
         return CLI_USAGE;
     }
     return CLI_DONE;
-}
-
-// A job that the command line names has already had its warning.
-static const char *import_again(const char *path, struct results_text *scenario,
-                                struct results_text *errors)
-{
-    (void)results_import_scenario(path, scenario, errors);
-    return NULL;
 }
 
 static bool has_unknown_path(const struct advise_input *input)
@@ -303,23 +272,12 @@ static bool has_unknown_path(const struct advise_input *input)
 // Proposing the fixes takes runs and needs the values of the axes, so these are read first.
 static int read_axes(struct advise_job *job, struct scenario_sweep *varied)
 {
-    const struct scenario_failure failure = {.type = SCENARIO_FAILURE_COUNT};
-    const struct scenario_sweep_flags flags = {.failure = &failure,
-                                               .held = job->input.overrides->held,
-                                               .varied = job->input.vary,
-                                               .n_varied = job->input.n_vary};
-    struct results_text text = {0};
-
-    advice_write_bare_job(job, &text);
-    const int code =
-        cli_complain_sweep(varied, scenario_sweep_check_varied(varied, ADVICE_SWEEP_NAME, &text,
-                                                               import_again, &flags));
+    const int code = cli_complain_sweep(varied, advice_read_varied(job, varied));
 
     if (code != CLI_DONE && has_unknown_path(&job->input)) {
         cli_complain("--vary takes an option or a path, such as cluster.workers or "
                      "faults.NAME.every.exponential.mean; recoup lint --verbose lists the paths");
     }
-    results_text_release(&text);
     return code;
 }
 
@@ -363,13 +321,15 @@ static int load_job(struct cli_advisor *advisor, struct advice_sweep_job *advise
         // The printed file may be saved in any folder.
         char *absolute = is_printed ? realpath(advice->job.input.path, NULL) : NULL;
 
-        write_sweep(advice, absolute != NULL ? absolute : advice->job.input.path, &advised->vary,
-                    &text);
-        code =
-            print_messages(sweep, advice_load_sweep(advice, &text, &varied, import_again, sweep));
+        code = print_messages(
+            sweep, advice_load_sweep(advice, absolute != NULL ? absolute : advice->job.input.path,
+                                     &varied, sweep));
         free(absolute);
     }
-    code = code == CLI_DONE && is_printed ? cli_output_result(&text) : code;
+    if (code == CLI_DONE && is_printed) {
+        results_text_add(&text, sweep->file_text);
+        code = cli_output_result(&text);
+    }
     scenario_sweep_release(&varied);
     results_text_release(&text);
     return code;

@@ -84,16 +84,18 @@ static void the_tables_are_those_of_the_contract(void **state)
     (void)state;
     support_run_init(&s);
     add(support_path(path, "tables.db"), &s);
-    assert_answer(path,
-                  "SELECT group_concat(name, ' ') FROM (SELECT name FROM sqlite_master"
-                  " WHERE type = 'table' ORDER BY name)",
-                  "axis axis_value axis_with build decision execution failover fault finding "
-                  "harm_test info known_issue lost_work metric plan point point_origin point_role "
-                  "run step summary sweep sweep_advice trial");
+    assert_answer(
+        path,
+        "SELECT group_concat(name, ' ') FROM (SELECT name FROM sqlite_master"
+        " WHERE type = 'table' ORDER BY name)",
+        "axis axis_value axis_with build cell cell_run decision execution failover fault "
+        "finding info lost_work metric plan point point_origin point_role run step summary "
+        "sweep sweep_advice");
     assert_answer(path,
                   "SELECT group_concat(name, ' ') FROM (SELECT name FROM sqlite_master"
                   " WHERE type = 'view' ORDER BY name)",
-                  "v_fault v_point v_run v_setting v_summary v_summary_failover");
+                  "v_advice v_advice_failure v_advice_run v_fault v_point v_run v_setting "
+                  "v_summary v_summary_failover");
     assert_answer(path,
                   "SELECT count(*) FROM sqlite_master WHERE type = 'table' AND"
                   " sql NOT LIKE '%STRICT%'",

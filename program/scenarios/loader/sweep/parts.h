@@ -14,7 +14,7 @@
 #include "scenarios/loader/loader.h"
 #include "scenarios/loader/sweep/sweep.h"
 
-#define SWEEP_PLAN_FILE "<advised fixes>" // the name of that text in messages
+#define SWEEP_PLAN_FILE "<advised fixes>" // the name of the plan in messages
 
 // --- keys ----------------------------------------------------------------------------------------
 
@@ -204,7 +204,7 @@ struct sweep_reader {
     struct sweep_settings settings; // `set` and `limits`
     struct sweep_settings fixes;
     struct sweep_conditions conditions;
-    struct scenario_failure given;   // by flags, as for scenario_sweep_import_with
+    struct scenario_failure given;   // by flags, as for scenario_sweep_import
     struct scenario_failure failure; // of the flags or the file; type COUNT: neither has one
     bool has_contradiction;          // between it and a path; reported once
     const struct scenario_change *replaced_set; // that the failure of some point replaces; or NULL
@@ -287,6 +287,14 @@ void sweep_warn_of_replaced_sets(struct sweep_reader *reader);
 
 // For a sensitivity sweep: finds the scenario's own values on the first axis.
 void sweep_find_own_values(struct sweep_reader *reader);
+
+// --- draft.c -------------------------------------------------------------------------------------
+
+// The nodes of a draft, which messages call `name`. Returns NULL after an error.
+struct scenario_node *sweep_draft_read(struct scenario_loader *loader, const char *name,
+                                       const struct scenario_sweep_draft *draft);
+// Those nodes as a sweep file.
+const char *sweep_draft_print(struct scenario_loader *loader, const struct scenario_node *root);
 
 // --- conditions.c --------------------------------------------------------------------------------
 

@@ -7,29 +7,25 @@
 #include "scenarios/loader/sweep/parts.h"
 
 struct sweep_source {
-    const char *path;
+    struct scenario_sweep_source given;
     const char *text; // NULL: the file is read
     size_t size;
-    scenario_importer *importer;
-    const struct util_held *held;
     uint64_t fail_at;
-    const struct scenario_sweep_flags *flags; // may be NULL
-    const char *plan;                         // as for scenario_sweep_add_plan; or NULL
     bool assumes_flink;
 };
 
 // --- loading -------------------------------------------------------------------------------------
 
-static void load(struct sweep_reader *reader, const char *path, const char *text, size_t size,
-                 const char *plan)
+static void load(struct sweep_reader *reader, const char *path, const struct sweep_source *source)
 {
     struct scenario_loader *loader = &reader->loader;
-    if (text == NULL) {
+    const struct scenario_sweep_draft *draft = source->given.draft;
+    if (source->text == NULL) {
         reader->file =
             scenario_file_read(loader, path, path, SCENARIO_FILE_BYTES_MAX, scenario_no_place());
-    } else if (size <= SCENARIO_FILE_BYTES_MAX) {
-        reader->file =
-            scenario_file_text(loader, path, scenario_folder_of(loader, path), text, size);
+    } else if (source->size <= SCENARIO_FILE_BYTES_MAX) {
+        reader->file = scenario_file_text(loader, path, scenario_folder_of(loader, path),
+                                          source->text, source->size);
     } else {
         scenario_error(loader, scenario_no_place(), "'%s' exceeds the size limit of %zu MiB",
                        scenario_quote(loader, path), SCENARIO_FILE_BYTES_MAX >> 20);
@@ -37,17 +33,17 @@ static void load(struct sweep_reader *reader, const char *path, const char *text
     if (reader->file == NULL) {
         return;
     }
-    reader->root =
-        scenario_tree_parse(loader, reader->file, SCENARIO_OVERRIDE, SCENARIO_TREE_SWEEP);
+    reader->root = draft != NULL ? sweep_draft_read(loader, path, draft)
+                                 : scenario_tree_parse(loader, reader->file, SCENARIO_OVERRIDE,
+                                                       SCENARIO_TREE_SWEEP);
     reader->plan = reader->root;
-    if (plan != NULL) {
-        const struct scenario_file *file =
-            scenario_file_text(loader, SWEEP_PLAN_FILE, reader->file->folder, plan, strlen(plan));
-        reader->plan = scenario_tree_parse(loader, file, SCENARIO_OVERRIDE, SCENARIO_TREE_SWEEP);
+    if (source->given.plan != NULL) {
+        reader->plan = sweep_draft_read(loader, SWEEP_PLAN_FILE, source->given.plan);
     }
     if (reader->root == NULL || reader->plan == NULL) {
         return;
     }
+    reader->sweep->file_text = draft != NULL ? sweep_draft_print(loader, reader->root) : NULL;
     sweep_read(reader);
     if (loader->errors_total == 0 && reader->flags.n_varied == 0) {
         sweep_expand(reader);
@@ -83,12 +79,12 @@ static int load_one(struct scenario_sweep *sweep, const struct sweep_source *sou
     reader->loader.memory.fail_at = source->fail_at;
     reader->loader.scenario = &reader->self;
     reader->sweep = sweep;
-    reader->importer = source->importer;
-    reader->loader.held = source->held;
+    reader->importer = source->given.importer;
+    reader->loader.held = source->given.held;
+    reader->flags = source->given.flags;
     reader->given.type = SCENARIO_FAILURE_COUNT;
-    if (source->flags != NULL) {
-        reader->given = *source->flags->failure;
-        reader->flags = *source->flags;
+    if (reader->flags.failure != NULL) {
+        reader->given = *reader->flags.failure;
     }
     reader->assumes_flink = source->assumes_flink;
     reader->sensitivity_index = sensitivity_index;
@@ -96,9 +92,9 @@ static int load_one(struct scenario_sweep *sweep, const struct sweep_source *sou
     if (setjmp(reader->loader.memory.out) != 0) {
         return out_of_memory(sweep);
     }
-    sweep->path = scenario_copy_text(&reader->loader.memory, source->path);
+    sweep->path = scenario_copy_text(&reader->loader.memory, source->given.path);
     reader->self.path = sweep->path;
-    load(reader, sweep->path, source->text, source->size, source->plan);
+    load(reader, sweep->path, source);
     publish_messages(sweep, reader);
     if (allocations != NULL) {
         *allocations = reader->loader.memory.allocations;
@@ -157,59 +153,28 @@ int sweep_load_counted(struct scenario_sweep *sweep, const char *path, const cha
                        size_t size, uint64_t fail_at, uint64_t *allocations)
 {
     return load_sweep(
-        sweep, (struct sweep_source){.path = path, .text = text, .size = size, .fail_at = fail_at},
+        sweep,
+        (struct sweep_source){.given.path = path, .text = text, .size = size, .fail_at = fail_at},
         allocations);
 }
 
-int scenario_sweep_import(struct scenario_sweep *sweep, const char *file,
-                          const struct results_text *text, const char *plan,
-                          scenario_importer *importer, const struct util_held *held)
+int scenario_sweep_import(struct scenario_sweep *sweep, const struct scenario_sweep_source *source)
 {
-    const struct sweep_source source = {.path = file,
-                                        .text = text != NULL ? text->data : NULL,
-                                        .size = text != NULL ? text->size : 0,
-                                        .importer = importer,
-                                        .held = held,
-                                        .plan = plan};
-    return load_sweep(sweep, source, NULL);
+    return load_sweep(
+        sweep, (struct sweep_source){.given = *source, .text = source->draft != NULL ? "" : NULL},
+        NULL);
 }
 
-int scenario_sweep_import_with(struct scenario_sweep *sweep, const char *file,
-                               scenario_importer *importer,
-                               const struct scenario_sweep_flags *flags)
-{
-    const struct sweep_source source = {
-        .path = file, .importer = importer, .held = flags->held, .flags = flags};
-    return load_sweep(sweep, source, NULL);
-}
-
-int scenario_sweep_check_varied(struct scenario_sweep *sweep, const char *file,
-                                const struct results_text *text, scenario_importer *importer,
-                                const struct scenario_sweep_flags *flags)
-{
-    const struct sweep_source source = {.path = file,
-                                        .text = text->data,
-                                        .size = text->size,
-                                        .importer = importer,
-                                        .held = flags->held,
-                                        .flags = flags};
-    return load_sweep(sweep, source, NULL);
-}
-
-int scenario_sweep_add_plan(struct scenario_sweep *sweep, const struct scenario_sweep_flags *flags,
-                            const char *plan)
+int scenario_sweep_add_plan(struct scenario_sweep *sweep,
+                            const struct scenario_sweep_source *source)
 {
     struct scenario_sweep first = *sweep;
     const struct sweep_reader *reader = first.memory;
-    const struct sweep_source source = {.path = first.path,
-                                        .text = reader->file->text,
-                                        .size = reader->file->size,
-                                        .importer = reader->importer,
-                                        .held = flags->held,
-                                        .flags = flags,
-                                        .plan = plan,
-                                        .assumes_flink = reader->assumes_flink};
-    int status = load_sweep(sweep, source, NULL);
+    const struct sweep_source again = {.given = *source,
+                                       .text = reader->file->text,
+                                       .size = reader->file->size,
+                                       .assumes_flink = reader->assumes_flink};
+    int status = load_sweep(sweep, again, NULL);
     scenario_sweep_release(&first);
     return status;
 }

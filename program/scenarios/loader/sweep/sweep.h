@@ -13,6 +13,7 @@
 
 #include "scenarios/loader/metrics.h"
 #include "scenarios/loader/scenario.h"
+#include "scenarios/loader/sweep/draft.h"
 
 #define SCENARIO_SWEEP_AXES_MAX 16u        // sampled ones included
 #define SCENARIO_SWEEP_WITH_MAX 16u        // paths that move with one axis
@@ -106,6 +107,7 @@ struct scenario_replications {
 
 struct scenario_sweep {
     const char *path; // of the sweep file, as given
+    const char *file_text; // the sweep file that a draft equals; otherwise NULL
     const char *name;
     const char *about;      // may be ""
     const char *scenario;   // path of the scenario file, usable from the current folder; "" where
@@ -169,42 +171,39 @@ int scenario_sweep_parse(struct scenario_sweep *sweep, const char *file, const c
 // any other file. Returns a warning about the job, or NULL.
 typedef const char *scenario_importer(const char *path, struct results_text *scenario,
                                       struct results_text *errors);
-// Loads a sweep whose scenario files may be recorded jobs. Without `text`, it reads the file.
-// `plan` is NULL, or as for scenario_sweep_add_plan. `held` is as in struct scenario_overrides, and
-// must outlive the sweep.
-int scenario_sweep_import(struct scenario_sweep *sweep, const char *file,
-                          const struct results_text *text, const char *plan,
-                          scenario_importer *importer, const struct util_held *held);
 // What the command line overrides in a sweep file.
 struct scenario_sweep_flags {
-    // Its type unless that is SCENARIO_FAILURE_COUNT, and its pause unless that is 0.
+    // Its type unless that is SCENARIO_FAILURE_COUNT, and its pause unless that is 0. May be NULL.
     const struct scenario_failure *failure;
     // A Flink configuration and its overlays, relative to the sweep file.
     const char *const *config_paths;
     uint32_t n_config_paths;
-    const struct util_held *held; // as above; may be NULL
     const char *const *sets;      // follow those of `set`
     uint32_t n_sets;
     uint32_t replications; // unless that is 0
     const uint64_t *seed;  // may be NULL
     bool is_advised;
-    const char *const *varied; // only for scenario_sweep_check_varied
+    // Axes of the form PATH=V1,V2, for a sweep that has none. They are only checked, for the errors
+    // that no fix could remove, and the sweep gets nothing but its messages and its axes.
+    const char *const *varied;
     uint32_t n_varied;
 };
-// Loads such a sweep from its file.
-int scenario_sweep_import_with(struct scenario_sweep *sweep, const char *file,
-                               scenario_importer *importer,
-                               const struct scenario_sweep_flags *flags);
-// Checks axes of the form PATH=V1,V2 against a sweep file that has none. It finds the errors that
-// no fix could remove. Only the messages and the axes of `sweep` are filled in.
-int scenario_sweep_check_varied(struct scenario_sweep *sweep, const char *file,
-                                const struct results_text *text, scenario_importer *importer,
-                                const struct scenario_sweep_flags *flags);
-// Loads an advised sweep again, from the text that it has read. `plan` is a YAML map that can have
-// the keys `set`, `fixes` and `axes`. Each of those axes replaces the values of the file's axis for
-// its option. `flags` are those of the first load.
-int scenario_sweep_add_plan(struct scenario_sweep *sweep, const struct scenario_sweep_flags *flags,
-                            const char *plan);
+struct scenario_sweep_source {                // only `path` is required
+    const char *path;                         // of the file; of a draft, its name in messages
+    const struct scenario_sweep_draft *draft; // takes the place of the file
+    // The advised fixes: a map that can have the keys `set`, `fixes` and `axes`. Each of those axes
+    // replaces the values of the sweep's own axis for its option.
+    const struct scenario_sweep_draft *plan;
+    scenario_importer *importer;
+    const struct util_held *held; // as in struct scenario_overrides; must outlive the sweep
+    struct scenario_sweep_flags flags;
+};
+// Loads a sweep from any such source. Returns as scenario_sweep_load does.
+int scenario_sweep_import(struct scenario_sweep *sweep, const struct scenario_sweep_source *source);
+// Loads an advised sweep again, from the text that it has read. `source` is that of the first load,
+// with a plan.
+int scenario_sweep_add_plan(struct scenario_sweep *sweep,
+                            const struct scenario_sweep_source *source);
 void scenario_sweep_release(struct scenario_sweep *sweep); // accepts a zeroed sweep
 
 // --- roles ---------------------------------------------------------------------------------------

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "advisor/advise/sweep_file.h"
+#include "advisor/advise/default_sweep.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -10,6 +10,7 @@
 #include "advisor/advise/timeout_sweeps.h"
 #include "flink/hazards/check.h"
 #include "flink/hazards/heap.h"
+#include "importers/import.h"
 #include "models/heap.h"
 #include "models/faults/history.h"
 #include "results/run/history.h"
@@ -21,7 +22,6 @@
 #include "sim/assert.h"
 #include "util/names.h"
 #include "util/allocate.h"
-#include "util/json.h"
 
 #define PAUSES_MAX 9u // besides 0 s and the current value
 #define AXIS_VALUES_MAX (PAUSES_MAX + 2)
@@ -32,81 +32,50 @@
 
 // --- settings ------------------------------------------------------------------------------------
 
-static size_t path_length(const char *set)
+// An assumed version of Flink must not override the version that each varied configuration states.
+static bool is_overridden(const struct advise_job *job, const char *set)
 {
-    return strcspn(set, "=");
+    return util_starts_with(set, "profile=flink") &&
+           advise_job_varies(job, SCENARIO_SWEEP_CONFIG_AXIS);
 }
 
-// Writes overrides as a map. A later override of the same path replaces an earlier one.
-static void write_map(const char *key, const struct hazard_overrides *list,
-                      struct results_text *text)
+static void draft_failure(const struct scenario_failure *failure, struct scenario_sweep_draft *root)
 {
-    for (uint32_t i = 0, written = 0; i < list->n_sets; i++) {
-        const char *set = list->sets[i];
-        size_t length = path_length(set);
-        struct results_text path = {0};
-        results_text_bytes(&path, set, length);
-        bool is_omitted = false;
-        for (uint32_t k = i + 1; k < list->n_sets; k++) {
-            is_omitted = is_omitted || strncmp(list->sets[k], set, length + 1) == 0;
-        }
-        if (!is_omitted) {
-            if (written++ == 0) {
-                results_text_format(text, "%s:\n", key);
-            }
-            results_text_add(text, "  ");
-            util_yaml_scalar(text, results_text_string(&path));
-            results_text_clear(&path);
-            scenario_set_redact(&path, set);
-            results_text_format(text, ": %s\n", results_text_string(&path) + length + 1);
-        }
-        results_text_release(&path);
-    }
-}
-
-static void write_failure(const struct advise_job *job, struct results_text *text)
-{
-    const struct scenario_failure *failure = &job->input.failure;
-    results_text_format(text, "failure: %s\n", scenario_failure_info(failure->type)->word);
+    scenario_draft_text(root, "failure", "%s", scenario_failure_info(failure->type)->word);
     if (failure->pause_ns > 0) {
         char pause[SCENARIO_UNITS_TEXT];
         scenario_units_duration_text(failure->pause_ns, pause);
-        results_text_format(text, "longest-pause: %s\n", pause);
+        scenario_draft_text(root, "longest-pause", "%s", pause);
     }
 }
 
-static void write_settings(struct advise_job *job, struct results_text *text)
+static void draft_job(const struct advise_job *job, const char *path,
+                      struct scenario_sweep_draft *root)
 {
     const struct scenario_overrides *given = job->input.overrides;
-    struct hazard_overrides settings = {0};
-    struct results_text faults = {0};
+
+    scenario_draft_text(root, "scenario", "%s", path);
+    if (!job->varies_failure) {
+        draft_failure(&job->input.failure, root);
+    }
+    struct scenario_sweep_draft *settings = scenario_draft_map(root, "set");
+
     for (uint32_t i = 0; i < given->n_sets; i++) {
-        hazard_overrides_add(&settings, "%s", given->sets[i]);
+        scenario_draft_set(settings, given->sets[i]);
     }
     for (uint32_t i = 0; i < job->base.n_sets; i++) {
-        hazard_overrides_add(&settings, "%s", job->base.sets[i]);
+        if (!is_overridden(job, job->base.sets[i])) {
+            scenario_draft_set(settings, job->base.sets[i]);
+        }
     }
     // The key `failure` applies after the axes, so they could not change it.
     if (job->varies_failure) {
+        struct results_text faults = {0};
+
         scenario_failure_faults(&job->scenario, &job->input.failure, &faults);
-        hazard_overrides_add(&settings, "faults=%s", results_text_string(&faults));
-    } else {
-        write_failure(job, text);
+        scenario_draft_value(settings, "faults", results_text_string(&faults));
+        results_text_release(&faults);
     }
-    write_map("set", &settings, text);
-    results_text_release(&faults);
-    hazard_overrides_release(&settings);
-}
-
-static void write_plan(const struct advice *advice, struct results_text *text)
-{
-    struct hazard_overrides fixes = {0};
-
-    for (uint32_t i = 0; i < advice->proposed.n_findings; i++) {
-        hazard_overrides_add_fix(&fixes, &advice->job.context, &advice->proposed.findings[i].fix);
-    }
-    write_map("fixes", &fixes, text);
-    hazard_overrides_release(&fixes);
 }
 
 // --- axes ----------------------------------------------------------------------------------------
@@ -140,18 +109,17 @@ static void add_value(struct axis_values *values, int64_t number, bool is_size)
 }
 
 // The sweep adds the value of the plan itself.
-static void write_axis(const struct advice *advice, const char *name, const char *key,
-                       const struct axis_values *values, struct results_text *text)
+static void draft_axis(const struct advice *advice, const char *name, const char *key,
+                       const struct axis_values *values, struct scenario_sweep_draft *axes)
 {
     // A template sets it, so there is no line to change.
     if (values->n == 0 || scenario_flink_is_later(advice->job.context.config, key)) {
         return;
     }
-    results_text_format(text, "  - name: %s\n    path: config.%s\n    values: [", name, key);
+    struct scenario_sweep_draft *list = scenario_draft_axis(axes, name, key, NULL);
     for (uint32_t i = 0; i < values->n; i++) {
-        results_text_format(text, "%s%s", i > 0 ? ", " : "", values->texts[i]);
+        scenario_draft_text(list, NULL, "%s", values->texts[i]);
     }
-    results_text_add(text, "]\n");
 }
 
 // The duration of the subtask that a crash typically interrupts: the mean, weighted by work.
@@ -201,7 +169,7 @@ static bool rule_out(struct advice *advice, int64_t pause_ns)
 
 // A pause adds about half its length to the loss of each slot, so the interesting values are small
 // multiples and fractions of a subtask's duration. Longer ones only matter for the bytes.
-static void write_pauses(struct advice *advice, struct results_text *text)
+static void draft_pauses(struct advice *advice, struct scenario_sweep_draft *axes)
 {
     struct axis_values values = {0};
     int64_t current_ns = planned_value(advice, KEY_MIN_PAUSE);
@@ -234,13 +202,13 @@ static void write_pauses(struct advice *advice, struct results_text *text)
             add_value(&values, pause_ns, false);
         }
     }
-    write_axis(advice, "min-pause", KEY_MIN_PAUSE, &values, text);
+    draft_axis(advice, "min-pause", KEY_MIN_PAUSE, &values, axes);
 }
 
 // Long intervals save requests and can hang the job. The table shows both, although `lint` rejects
 // such values and they are never chosen.
-static void write_flush_intervals(const struct advice *advice, bool has_table,
-                                  struct results_text *text)
+static void draft_flush_intervals(const struct advice *advice, bool has_table,
+                                  struct scenario_sweep_draft *axes)
 {
     static const int64_t intervals_ns[] = {100 * NS_PER_MS, NS_PER_S, 10 * NS_PER_S, NS_PER_MIN};
     int64_t current_ns = current_value(advice, KEY_FLUSH_INTERVAL);
@@ -261,12 +229,12 @@ static void write_flush_intervals(const struct advice *advice, bool has_table,
         ns *= 2;
         add_value(&values, ns, false);
     }
-    write_axis(advice, "flush-interval", KEY_FLUSH_INTERVAL, &values, text);
+    draft_axis(advice, "flush-interval", KEY_FLUSH_INTERVAL, &values, axes);
 }
 
 // Flink does not flush a snapshot that exceeds the buffer until the next event (NOT-FLUSHED), so
 // one size holds the largest snapshot.
-static void write_buffer_sizes(const struct advice *advice, struct results_text *text)
+static void draft_buffer_sizes(const struct advice *advice, struct scenario_sweep_draft *axes)
 {
     const struct model_config *config = &advice->job.scenario.config;
     int64_t current_bytes = planned_value(advice, KEY_BUFFER_SIZE);
@@ -289,48 +257,50 @@ static void write_buffer_sizes(const struct advice *advice, struct results_text 
     add_value(&values, small_bytes, true);
     add_value(&values, current_bytes, true);
     add_value(&values, large_bytes, true);
-    write_axis(advice, "buffer-size", KEY_BUFFER_SIZE, &values, text);
+    draft_axis(advice, "buffer-size", KEY_BUFFER_SIZE, &values, axes);
 }
 
 // The sweep chooses the last axis first. The buffer comes before the pause, because one that holds
 // the snapshots can save the same work without the bytes of a shorter pause.
-static void write_default_axes(struct advice *advice, bool has_tables, struct results_text *text)
+static void draft_default_axes(struct advice *advice, bool has_tables,
+                               struct scenario_sweep_draft *axes)
 {
     struct axis_values timeouts = {0};
-    write_pauses(advice, text);
-    write_flush_intervals(advice, has_tables, text);
-    write_buffer_sizes(advice, text);
+    draft_pauses(advice, axes);
+    draft_flush_intervals(advice, has_tables, axes);
+    draft_buffer_sizes(advice, axes);
     // It follows the longest pause, like the other timeouts. The axis gives it a column in SQL.
     add_value(&timeouts, planned_value(advice, KEY_WORKER_WAIT), false);
-    write_axis(advice, "recovery-timeout", KEY_WORKER_WAIT, &timeouts, text);
+    draft_axis(advice, "recovery-timeout", KEY_WORKER_WAIT, &timeouts, axes);
 }
 
-static void write_given_axis(struct advice *advice, uint32_t index, struct results_text *text)
+static void draft_given_axis(struct advice *advice, const char *vary,
+                             struct scenario_sweep_draft *axes)
 {
-    const char *vary = advice->job.input.vary[index];
-    size_t length = path_length(vary);
-    struct results_text path = {0};
-    results_text_bytes(&path, vary, length);
-    const char *name = scenario_option_short_name(results_text_string(&path));
-    results_text_add(text, "  - ");
+    struct scenario_sweep_draft *axis = scenario_draft_map(axes, NULL);
+    char *path = util_strndup(vary, strcspn(vary, "="));
+    const char *name = scenario_option_short_name(path);
+    struct results_text values = {0};
     if (name != NULL) {
         const struct hazard_context context = advice_context_with_all_fixes(advice);
         const char *delay = hazard_restart_delay_key(&(struct hazard_check){.context = &context});
         // The option of another restart strategy would have no effect.
-        bool is_delay =
-            delay != NULL && scenario_name_matches(results_text_string(&path), "restart-delay");
-        const char *key = is_delay ? delay : scenario_flink_key_of_path(name);
-        results_text_format(text, "name: %s\n    path: config.%s", name, key);
+        bool is_delay = delay != NULL && scenario_name_matches(path, "restart-delay");
+        scenario_draft_text(axis, "name", "%s", name);
+        scenario_draft_text(axis, "path", "config.%s",
+                            is_delay ? delay : scenario_flink_key_of_path(name));
     } else {
-        results_text_add(text, "path: ");
-        util_yaml_scalar(text, results_text_string(&path));
+        scenario_draft_text(axis, "path", "%s", path);
     }
-    results_text_char(text, '\n');
-    results_text_add(text, "    values: [");
-    scenario_list_redact(text, vary + length + 1);
-    results_text_add(text, "]\n");
-    results_text_release(&path);
+    results_text_char(&values, '[');
+    scenario_list_redact(&values, vary + strlen(path) + 1);
+    results_text_char(&values, ']');
+    scenario_draft_value(axis, "values", results_text_string(&values));
+    results_text_release(&values);
+    free(path);
 }
+
+// --- the sweep -----------------------------------------------------------------------------------
 
 const char *advice_sweep_name(const struct advise_job *job)
 {
@@ -351,93 +321,119 @@ static uint32_t count_replications(const struct advise_job *job)
                : usual;
 }
 
-void advice_write_sweep(struct advice *advice, const char *path, bool has_timeouts,
-                        struct results_text *text)
+static void draft_sweep(struct advice *advice, const char *path, bool is_shown,
+                        struct scenario_sweep_draft *root)
 {
     struct advise_job *job = &advice->job;
-    uint32_t n_vary = job->input.n_vary;
-    struct results_text axes = {0};
-    struct results_text about = {0};
-    for (uint32_t i = 0; i < n_vary; i++) {
-        write_given_axis(advice, i, &axes);
+    struct scenario_sweep_draft axes = {0};
+
+    // The axes come first, because `about` names the pauses that they omit.
+    for (uint32_t i = 0; i < job->input.n_vary; i++) {
+        draft_given_axis(advice, job->input.vary[i], &axes);
     }
-    if (n_vary == 0) {
-        write_default_axes(advice, has_timeouts, &axes);
+    if (job->input.n_vary == 0) {
+        draft_default_axes(advice, is_shown, &axes);
     }
-    results_text_format(&about, "Which settings balance lost work and I/O after %s?%s%s",
+    scenario_draft_text(root, "version", "1");
+    scenario_draft_text(root, "name", "%s", advice_sweep_name(job));
+    scenario_draft_text(root, "about", "Which settings balance lost work and I/O after %s?%s%s",
                         scenario_failure_info(job->input.failure.type)->phrase,
                         advice->ruled_out[0] != '\0' ? " " : "", advice->ruled_out);
-    // Without quotes, YAML would take a name such as "null" for something else.
-    results_text_format(text, "version: 1\nname: \"%s\"\nabout: ", advice_sweep_name(job));
-    util_yaml_scalar(text, results_text_string(&about));
-    results_text_add(text, "\nscenario: ");
-    util_yaml_scalar(text, path);
-    results_text_char(text, '\n');
-    write_settings(job, text);
-    results_text_add(text, n_vary > 0 ? "tune: true\n" : "tune: true\none-at-a-time: true\n");
+    draft_job(job, path, root);
+    scenario_draft_text(root, "tune", "true");
+    if (job->input.n_vary == 0) {
+        scenario_draft_text(root, "one-at-a-time", "true");
+    }
     // The fixes are for the job's own configuration, and would hide how varied ones differ.
     if (!advise_job_varies(job, SCENARIO_SWEEP_CONFIG_AXIS)) {
-        results_text_add(text, "fixes: advised\n");
+        scenario_draft_text(root, "fixes", "advised");
     }
-    results_text_format(
-        text, "%s%sreplications: %" PRIu32 "\nrandom-numbers: stratified\nseed: %" PRIu64 "\n",
-        axes.size > 0 ? "axes:\n" : "", results_text_string(&axes), count_replications(job),
-        job->scenario.config.seed);
-    if (has_timeouts && n_vary == 0) {
-        advice_write_timeout_sweeps(advice, text);
+    scenario_draft_list(root, "axes")->first = axes.first;
+    scenario_draft_text(root, "replications", "%" PRIu32, count_replications(job));
+    scenario_draft_text(root, "random-numbers", "stratified");
+    scenario_draft_text(root, "seed", "%" PRIu64, job->scenario.config.seed);
+    if (is_shown && job->input.n_vary == 0) {
+        advice_draft_timeout_sweeps(advice, scenario_draft_list(root, "sensitivity"));
     }
-    results_text_release(&about);
-    results_text_release(&axes);
 }
 
-void advice_write_bare_job(struct advise_job *job, struct results_text *text)
+void advice_draft_plan(struct advice *advice, const struct scenario_sweep *varied,
+                       struct scenario_sweep_draft *plan)
 {
-    results_text_format(text, "version: 1\nname: \"%s\"\nscenario: ", advice_sweep_name(job));
-    util_yaml_scalar(text, job->input.path);
-    results_text_char(text, '\n');
-    write_settings(job, text);
-}
+    const struct advise_job *job = &advice->job;
+    struct scenario_sweep_draft *settings = scenario_draft_map(plan, "set");
+    struct scenario_sweep_draft *fixes = scenario_draft_map(plan, "fixes");
+    struct scenario_sweep_draft *axes = scenario_draft_list(plan, "axes");
+    struct hazard_overrides sets = {0};
 
-void advice_write_fixes(struct advice *advice, const struct scenario_sweep *varied,
-                        struct results_text *text)
-{
-    struct hazard_overrides settings = {0};
-    struct results_text axes = {0};
-
-    for (uint32_t a = 0; varied != NULL && a < varied->n_axes; a++) {
-        advice_write_dependents(advice, varied, &varied->axes[a], &axes);
-    }
-    results_text_add(text, "version: 1\n");
     // The sweep names the configuration itself. Here its path would start from another folder.
-    for (uint32_t i = 0; i < advice->job.base.n_sets; i++) {
-        if (!util_starts_with(advice->job.base.sets[i], SCENARIO_SWEEP_CONFIG_AXIS "=")) {
-            hazard_overrides_add(&settings, "%s", advice->job.base.sets[i]);
+    for (uint32_t i = 0; i < job->base.n_sets; i++) {
+        if (!util_starts_with(job->base.sets[i], SCENARIO_SWEEP_CONFIG_AXIS "=")) {
+            scenario_draft_set(settings, job->base.sets[i]);
         }
     }
-    write_map("set", &settings, text);
-    hazard_overrides_release(&settings);
-    write_plan(advice, text);
-    if (axes.size > 0) {
-        results_text_format(text, "axes:\n%s", results_text_string(&axes));
+    for (uint32_t i = 0; i < advice->proposed.n_findings; i++) {
+        hazard_overrides_add_fix(&sets, &job->context, &advice->proposed.findings[i].fix);
     }
-    results_text_release(&axes);
+    for (uint32_t i = 0; i < sets.n_sets; i++) {
+        scenario_draft_set(fixes, sets.sets[i]);
+    }
+    hazard_overrides_release(&sets);
+    for (uint32_t a = 0; varied != NULL && a < varied->n_axes; a++) {
+        advice_draft_dependents(advice, varied, &varied->axes[a], axes);
+    }
 }
 
-int advice_load_sweep(struct advice *advice, const struct results_text *text,
-                      const struct scenario_sweep *varied, scenario_importer *importer,
+// The job has been loaded before, and has had its warning then.
+static const char *import_again(const char *path, struct results_text *scenario,
+                                struct results_text *errors)
+{
+    (void)results_import_scenario(path, scenario, errors);
+    return NULL;
+}
+
+static struct scenario_sweep_source source_of(const struct advise_job *job,
+                                              const struct scenario_sweep_draft *draft)
+{
+    return (struct scenario_sweep_source){.path = ADVICE_SWEEP_NAME,
+                                          .draft = draft,
+                                          .importer = import_again,
+                                          .held = job->input.overrides->held};
+}
+
+int advice_read_varied(struct advise_job *job, struct scenario_sweep *varied)
+{
+    struct scenario_sweep_draft draft = {0};
+    struct scenario_sweep_source source = source_of(job, &draft);
+
+    scenario_draft_text(&draft, "version", "1");
+    scenario_draft_text(&draft, "name", "%s", advice_sweep_name(job));
+    draft_job(job, job->input.path, &draft);
+    source.flags.varied = job->input.vary;
+    source.flags.n_varied = job->input.n_vary;
+    const int status = scenario_sweep_import(varied, &source);
+
+    scenario_draft_release(&draft);
+    return status;
+}
+
+int advice_load_sweep(struct advice *advice, const char *path, const struct scenario_sweep *varied,
                       struct scenario_sweep *sweep)
 {
-    struct results_text plan = {0};
+    struct scenario_sweep_draft draft = {0};
+    struct scenario_sweep_draft plan = {0};
+    struct scenario_sweep_source source = source_of(&advice->job, &draft);
 
+    draft_sweep(advice, path, varied != NULL, &draft);
     if (!advise_job_varies(&advice->job, SCENARIO_SWEEP_CONFIG_AXIS)) {
-        advice_write_fixes(advice, varied, &plan);
+        advice_draft_plan(advice, varied, &plan);
+        source.plan = &plan;
     }
-    const int status = scenario_or_exit(scenario_sweep_import(
-        sweep, ADVICE_SWEEP_NAME, text, plan.size > 0 ? results_text_string(&plan) : NULL, importer,
-        advice->job.input.overrides->held));
+    const int status = scenario_or_exit(scenario_sweep_import(sweep, &source));
 
     memcpy(sweep->today, advice->job.input.overrides->today, sizeof(sweep->today));
     sweep->accepts_duplicates = advice_accepts_duplicates(advice);
-    results_text_release(&plan);
+    scenario_draft_release(&plan);
+    scenario_draft_release(&draft);
     return status;
 }
