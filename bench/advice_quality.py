@@ -21,7 +21,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'tests' / 'sweep'))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / 'tests' / 'commands' / 'sweep'))
 
 from paste_jobs import KINDS, Job, draw_small_job  # noqa: E402 - found through the line above
 

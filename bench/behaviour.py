@@ -26,7 +26,7 @@ from contextlib import closing
 from typing import NamedTuple
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
-sys.path.append(str(ROOT / 'tests' / 'sweep'))
+sys.path.append(str(ROOT / 'tests' / 'commands' / 'sweep'))
 
 from paste_jobs import draw_small_job  # noqa: E402 - found through the line above
 

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "bench/bench.h"
-#include "results/play/module.h"
+#include "tools/play/module.h"
 
 static const char scenario[] =
     "version: 1\nname: bench\nprofile: flink-1.20\npreset: yarn-zookeeper\n"

@@ -17,7 +17,7 @@ import sys
 import tempfile
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-sys.path.insert(0, os.path.join(ROOT, 'tests', 'play'))
+sys.path.insert(0, os.path.join(ROOT, 'tests', 'tools', 'play'))
 import webdriver  # noqa: E402
 
 ROUNDS = 9

@@ -6,7 +6,7 @@ of its own.
 
     report.py --recoup BINARY [--quick]
 
-Databases are one real run, multiplied by SQL (tests/report/databases.py). Medians of five.
+Databases are one real run, multiplied by SQL (tests/commands/report/databases.py). Medians of five.
 They have no decision, like those of earlier releases; the form `stored` has one.
 """
 import argparse
@@ -19,7 +19,7 @@ import tempfile
 import time
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-sys.path.insert(0, os.path.join(ROOT, 'tests', 'report'))
+sys.path.insert(0, os.path.join(ROOT, 'tests', 'commands', 'report'))
 import databases  # noqa: E402
 
 SIZES = ((24, 417, ('min-pause', 'flush-interval', 'store')), (500, 200, ()),

@@ -15,8 +15,8 @@
 
 #include "bench/bench.h"
 
+#include "loader/scenario.h"
 #include "models/run.h"
-#include "scenarios/loader/scenario.h"
 #include "sim/time_units.h"
 
 #define STAGES 10u

@@ -20,8 +20,8 @@
 #include <sqlite3.h>
 #include <unistd.h>
 
-#include "inspect/reading.h"
 #include "sim/time_units.h"
+#include "tools/store/reading.h"
 
 struct shape {
     const char *name;
@@ -57,7 +57,7 @@ struct bench {
 
 static void write_all(int fd, const void *data, size_t size)
 {
-    bench_require(results_write_bytes(fd, data, size) == 0, "write");
+    bench_require(util_write_bytes(fd, data, size) == 0, "write");
 }
 
 static void note_append(struct bench *b, const struct recoup_action *action)
@@ -171,7 +171,7 @@ static void create_job(struct bench *b, bool recovery)
                                                .can_sync = true,
                                                .create_exclusive = true,
                                                .list_consistent = true},
-                                   .allocator = results_store_allocator()};
+                                   .allocator = store_allocator()};
 
     recoup_options_init(&options, RECOUP_PROFILE_HARDENED);
     options.recovery_enabled = recovery;
@@ -307,14 +307,14 @@ static int64_t run_sqlite(struct bench *b)
 
 // --- replay -------------------------------------------------------------------------------------
 
-static int64_t run_cat(const struct results_store_files *files)
+static int64_t run_cat(const struct store_files *files)
 {
     static unsigned char buffer[1 << 20];
     int64_t begun_ns = bench_now_ns();
     uint64_t total = 0;
 
     for (uint32_t i = 0; i < files->n_files; i++) {
-        int fd = results_store_file_open(files, files->files[i].name);
+        int fd = store_file_open(files, files->files[i].name);
         ssize_t n;
 
         bench_require(fd >= 0, "open");
@@ -327,33 +327,33 @@ static int64_t run_cat(const struct results_store_files *files)
     return bench_now_ns() - begun_ns;
 }
 
-static int64_t run_scan(const struct results_store_files *files, uint32_t events)
+static int64_t run_scan(const struct store_files *files, uint32_t events)
 {
-    struct results_store_scan scan;
-    enum results_store_step found = RESULTS_STORE_FILE;
+    struct store_scan scan;
+    enum store_step found = STORE_FILE;
     int64_t begun_ns = bench_now_ns();
     uint64_t records = 0;
 
-    results_store_scan_init(&scan, files, NULL);
-    while (found < RESULTS_STORE_DONE) {
-        found = results_store_scan_next(&scan);
-        records += found == RESULTS_STORE_RECORD ? 1 : 0;
+    store_scan_init(&scan, files, NULL);
+    while (found < STORE_DONE) {
+        found = store_scan_next(&scan);
+        records += found == STORE_RECORD ? 1 : 0;
     }
-    bench_require(found == RESULTS_STORE_DONE && records >= events, "every record is read");
-    results_store_scan_release(&scan);
+    bench_require(found == STORE_DONE && records >= events, "every record is read");
+    store_scan_release(&scan);
     return bench_now_ns() - begun_ns;
 }
 
 // A new master up to the point at which the log is read and applied.
-static int64_t run_recovery(struct bench *b, const struct results_store_files *files)
+static int64_t run_recovery(struct bench *b, const struct store_files *files)
 {
     struct recoup_event event = {.type = RECOUP_EVENT_START};
-    struct results_store_host host;
+    struct store_host host;
     struct recoup_stage stage;
     bool recovered = false;
     int64_t begun_ns;
 
-    results_store_host_init(&host, files, NULL);
+    store_host_init(&host, files, NULL);
     create_job(b, true);
     event.start.epoch = 2;
     begun_ns = bench_now_ns();
@@ -369,14 +369,14 @@ static int64_t run_recovery(struct bench *b, const struct results_store_files *f
             }
         }
         bench_require(recovered || operation.type != RECOUP_ACTION_STOPPED, "it goes on");
-        results_store_host_answer(&host, &operation, &event);
+        store_host_answer(&host, &operation, &event);
     }
     begun_ns = bench_now_ns() - begun_ns;
     recoup_stage(b->job, 0, &stage);
     bench_require(stage.finished == b->shape.events, "every finish is back");
     recoup_destroy(b->job);
     b->job = NULL;
-    results_store_host_release(&host);
+    store_host_release(&host);
     return begun_ns;
 }
 
@@ -385,13 +385,12 @@ static int64_t run_recovery(struct bench *b, const struct results_store_files *f
 static void clean(struct bench *b)
 {
     static const char *const names[] = {"bare", "append", "sqlite", "sqlite-wal", "sqlite-shm"};
-    struct results_store_files files;
-    struct results_text message;
+    struct store_files files;
+    struct util_text message;
     char path[160];
 
-    results_text_init(&message);
-    bench_require(results_store_files_open(&files, b->folder, RESULTS_STORE_AUTO, &message) == 0,
-                  "list");
+    util_text_init(&message);
+    bench_require(store_files_open(&files, b->folder, STORE_AUTO, &message) == 0, "list");
     for (uint32_t i = 0; i < files.n_files; i++) {
         (void)snprintf(path, sizeof path, "%s/%s", b->folder, files.files[i].name);
         (void)unlink(path);
@@ -400,8 +399,8 @@ static void clean(struct bench *b)
         (void)snprintf(path, sizeof path, "%s/%s", b->folder, names[i]);
         (void)unlink(path);
     }
-    results_store_files_release(&files);
-    results_text_release(&message);
+    store_files_release(&files);
+    util_text_release(&message);
 }
 
 static void sort_latency(int64_t *values, uint32_t n)
@@ -460,13 +459,12 @@ static void write_round(struct bench *b, struct rounds *r, size_t i)
 // Over the files that the last write round has left.
 static void replay_round(struct bench *b, struct rounds *r, size_t i)
 {
-    struct results_store_files files;
-    struct results_text message;
+    struct store_files files;
+    struct util_text message;
     double cat, scan, recovery;
 
-    results_text_init(&message);
-    bench_require(results_store_files_open(&files, b->folder, RESULTS_STORE_AUTO, &message) == 0,
-                  "list");
+    util_text_init(&message);
+    bench_require(store_files_open(&files, b->folder, STORE_AUTO, &message) == 0, "list");
     cat = (double)run_cat(&files);
     scan = (double)run_scan(&files, b->shape.events);
     recovery = (double)run_recovery(b, &files);
@@ -474,8 +472,8 @@ static void replay_round(struct bench *b, struct rounds *r, size_t i)
     r->scan[i] = (double)files.bytes * 1000 / scan;
     r->recovery[i] = (double)files.bytes * 1000 / recovery;
     r->share[i] = recovery / cat;
-    results_store_files_release(&files);
-    results_text_release(&message);
+    store_files_release(&files);
+    util_text_release(&message);
 }
 
 static void print(const struct bench *b, struct rounds *r, size_t n, bool first)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# recoup_source_digest(TARGET) adds results_source_digest() to TARGET. The digest covers the
+# recoup_source_digest(TARGET) adds database_source_digest() to TARGET. The digest covers the
 # text of the sources that can change the result of a run, and their names as they are included.
 #
 # This file is also the script that writes the function. It runs in every build, so that it does not
@@ -15,12 +15,12 @@ if(CMAKE_SCRIPT_MODE_FILE)
         endif()
     endfunction()
     set(patterns
-        recovery/* sim/* models/* scenarios/loader/* scenarios/config/* util/*
+        recovery/* sim/* models/* loader/* config/* util/*
         # These start the runs and turn them into stored values.
-        campaigns/cache campaigns/executor
-        campaigns/experiment campaigns/many campaigns/single campaigns/trunk campaigns/sweep/work
-        results/run/columns results/run/cost results/run/cut_off results/run/record
-        results/run/observation results/database/cells)
+        experiment/cache experiment/executor
+        experiment/design experiment/table commands/run/single experiment/trunk commands/sweep/runner/work
+        experiment/run/columns experiment/run/cost experiment/run/cut_off experiment/run/record
+        experiment/run/observation database/cells)
     set(names "")
     foreach(pattern IN LISTS patterns)
         root_of(${pattern} root)
@@ -31,7 +31,7 @@ if(CMAKE_SCRIPT_MODE_FILE)
         list(APPEND names ${found})
     endforeach()
     # No run uses these folders. Editors and archivers leave hidden files.
-    list(FILTER names EXCLUDE REGEX "^recovery/host/|^scenarios/loader/print/|/\\.")
+    list(FILTER names EXCLUDE REGEX "^recovery/host/|^loader/print/|/\\.")
     list(SORT names)
     set(listing "")
     foreach(name IN LISTS names)
@@ -44,9 +44,9 @@ if(CMAKE_SCRIPT_MODE_FILE)
     string(SHA256 digest "${listing}")
     string(SUBSTRING ${digest} 0 16 digest)
     file(CONFIGURE OUTPUT "${OUT}" @ONLY CONTENT [[
-#include "results/database/source_digest.h"
+#include "database/source_digest.h"
 
-const char *results_source_digest(void)
+const char *database_source_digest(void)
 {
     return "@digest@";
 }

@@ -76,14 +76,21 @@ function(recoup_folder target)
     recoup_static_library(${target} ${patterns})
 endfunction()
 
-# recoup_room(TARGET ROOM): a static library of every C file of one folder in the current one,
-# and of its folder text/.
+# recoup_room(TARGET ROOM): a static library of every C file of one folder in the current one.
 function(recoup_room target room)
-    set(patterns ${CMAKE_CURRENT_SOURCE_DIR}/${room}/*.c)
-    if(IS_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/${room}/text)
-        list(APPEND patterns ${CMAKE_CURRENT_SOURCE_DIR}/${room}/text/*.c)
-    endif()
-    recoup_static_library(${target} ${patterns})
+    recoup_static_library(${target} ${CMAKE_CURRENT_SOURCE_DIR}/${room}/*.c)
+endfunction()
+
+# recoup_embed(TARGET HEADER NAME=FILE...): adds these files to TARGET, as the constants that HEADER
+# declares.
+function(recoup_embed target header)
+    set(source ${CMAKE_CURRENT_BINARY_DIR}/${target}_files.c)
+    set(script ${PROJECT_SOURCE_DIR}/cmake/RecoupEmbed.cmake)
+    list(TRANSFORM ARGN REPLACE "^[a-z_]+=" "" OUTPUT_VARIABLE files)
+    add_custom_command(OUTPUT ${source}
+        COMMAND ${CMAKE_COMMAND} -DOUT=${source} -DHEADER=${header} "-DENTRIES=${ARGN}" -P ${script}
+        DEPENDS ${files} ${script} VERBATIM)
+    target_sources(${target} PRIVATE ${source})
 endfunction()
 
 function(recoup_static_library target)

@@ -102,7 +102,7 @@ function(recoup_test name)
 endfunction()
 
 # recoup_test_folder(FOLDER LIBRARY...): every test_*.c below tests/FOLDER is one executable and one
-# test: tests/results/run/test_many.c is the test results.run.test_many. FOLDER's support*.c are
+# test: tests/experiment/run/test_many.c is the test experiment.run.test_many. FOLDER's support*.c are
 # compiled once, as the library FOLDER_support, which other folders may name as a LIBRARY.
 function(recoup_test_folder folder)
     set(root ${CMAKE_CURRENT_SOURCE_DIR}/${folder})
@@ -111,7 +111,7 @@ function(recoup_test_folder folder)
         message(FATAL_ERROR "${root} has no test_*.c")
     endif()
     file(GLOB shared CONFIGURE_DEPENDS ${root}/support*.c)
-    set(support ${folder}_support)
+    string(REPLACE "/" "_" support ${folder}_support)
     if(shared)
         add_library(${support} OBJECT ${shared})
         # Objects, unlike an archive, also replace functions that only the product's code calls.

@@ -49,7 +49,7 @@ struct model_source {
     bool is_input_format; // it has no coordinator, so `present` is false
     bool is_hybrid;       // its restored enumerator fails the job at the first request
     bool is_pruned;       // an input sends it a filter, which only the JobManager's memory holds
-    const char *connector; // its name in scenarios/config/connectors.h, or NULL; not simulated
+    const char *connector; // its name in config/connectors.h, or NULL; not simulated
     int64_t kept_nano;    // the share of the table that the filter keeps; 0: unknown
 };
 
@@ -80,7 +80,7 @@ struct model_stage {
     // that can start later; otherwise 0. This loses rows on Flink 2.x too.
     uint32_t late_input_max_parallelism;
     bool is_late_input;         // of such a stage
-    const char *sink_connector; // its name in scenarios/config/connectors.h, or NULL; not simulated
+    const char *sink_connector; // its name in config/connectors.h, or NULL; not simulated
     uint32_t max_parallelism; // of its vertex in a recorded run; 0: the configured one
     // If it writes a forward edge whose parallelism is `auto`, the consumer's maximum; otherwise 0.
     uint32_t forward_max_parallelism;

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-// X(ID, name, is_rule). The name is that of a rule in flink/hazards/, or of a scenario key.
+// X(ID, name, is_rule). The name is that of a rule in hazards/, or of a scenario key.
 #define MODEL_ROOT_CAUSES(X)                                                                       \
     X(NO_HA, "NO-HA", true)                                                                        \
     X(YARN_ONCE, "YARN-ONCE", true)                                                                \

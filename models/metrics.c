@@ -19,7 +19,7 @@
 
 // clang-format off
 #define ROW(id, name, column, quantity, better, known, definition)                                 \
-    [id] = {id, name, column, UNIT_##quantity, RESULTS_QUANTITY_##quantity, BETTER_##better,       \
+    [id] = {id, name, column, UNIT_##quantity, MODEL_QUANTITY_##quantity, BETTER_##better,       \
             MODEL_KNOWN_##known, definition},
 #define COLUMN_ROW(column, name, quantity, better, known, value, definition)                       \
     ROW(MODEL_METRIC_##column, name, #column, quantity, better, known, definition)

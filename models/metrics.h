@@ -197,7 +197,7 @@ enum model_metric_id {
 
 // The quantities as constants, for static tables.
 #define MODEL_METRIC_QUANTITY(column, name, quantity, ...)                                         \
-    MODEL_QUANTITY_OF_##column = RESULTS_QUANTITY_##quantity,
+    MODEL_QUANTITY_OF_##column = MODEL_QUANTITY_##quantity,
 enum { MODEL_STORED_METRICS(MODEL_METRIC_QUANTITY) MODEL_EXTRA_METRICS(MODEL_METRIC_QUANTITY) };
 #undef MODEL_METRIC_QUANTITY
 // clang-format on
@@ -210,7 +210,7 @@ struct model_metric {
     const char *name;               // as in `expect`: "lost-work", "lost-work.not-recorded"
     const char *column;             // of the table `run`; NULL for a sum over another table
     const char *unit;               // in JSON and SQL: "ns", "bytes", "count" or "nano-usd"
-    enum results_quantity quantity; // decides in which units people read and write it
+    enum model_quantity quantity;   // decides in which units people read and write it
     const char *better;             // "lower", "higher" or "" where neither is better
     enum model_known known;
     const char *definition;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a run depends on, so that it can stand for other configurations (campaigns/trunk.h).
+// What a run depends on, so that it can stand for other configurations (experiment/trunk.h).
 //
 // A tracked option is one that most runs use late or never. The world's configuration has zeros in
 // their place, and the model reads them only through world_option, which records the use. So no use

@@ -8,7 +8,7 @@ import subprocess
 import sys
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-sys.path.insert(0, os.path.join(ROOT, 'tests', 'tidy'))
+sys.path.insert(0, os.path.join(ROOT, 'tests', 'checks', 'tidy'))
 import source  # noqa: E402
 
 FAILURE = re.compile(r'(?:Invariant (\w+) is violated|Unexplained failure: (.*?)\. Seen)'

@@ -4,13 +4,13 @@
 #ifndef RECOUP_SIM_QUANTITY_H
 #define RECOUP_SIM_QUANTITY_H
 
-enum results_quantity {
-    RESULTS_QUANTITY_DURATION, // ns
-    RESULTS_QUANTITY_SIZE,     // bytes
-    RESULTS_QUANTITY_COUNT,
-    RESULTS_QUANTITY_PRICE,    // nano-USD
-    RESULTS_QUANTITY_PLAIN,    // a number without a unit
-    RESULTS_QUANTITY_SLOT_TIME // ns, shown in slot-hours
+enum model_quantity {
+    MODEL_QUANTITY_DURATION, // ns
+    MODEL_QUANTITY_SIZE,     // bytes
+    MODEL_QUANTITY_COUNT,
+    MODEL_QUANTITY_PRICE,    // nano-USD
+    MODEL_QUANTITY_PLAIN,    // a number without a unit
+    MODEL_QUANTITY_SLOT_TIME // ns, shown in slot-hours
 };
 
 #endif

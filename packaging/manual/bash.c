@@ -50,42 +50,42 @@ static const char *const script_tail =
     "}\n"
     "complete -o filenames -F _recoup recoup\n";
 
-static void add_name(struct results_text *script, const struct cli_option *option)
+static void add_name(struct util_text *script, const struct cli_option *option)
 {
-    results_text_format(script, "%s%s", option->name[1] == '\0' ? "-" : "--", option->name);
+    util_text_format(script, "%s%s", option->name[1] == '\0' ? "-" : "--", option->name);
 }
 
 // What may stand behind an option that has a value.
-static void add_value(struct results_text *script, const struct cli_option *option)
+static void add_value(struct util_text *script, const struct cli_option *option)
 {
-    results_text_add(script, "        ");
+    util_text_add(script, "        ");
     add_name(script, option);
     if (option->type.choices != NULL) {
-        results_text_add(script, ") words='");
+        util_text_add(script, ") words='");
         manual_choices(script, option->type.choices);
-        results_text_add(script, "' files='' ;;\n");
+        util_text_add(script, "' files='' ;;\n");
     } else {
-        results_text_format(script, ") words='' files=%s ;;\n",
-                            manual_takes_file(option) ? "files" : "''");
+        util_text_format(script, ") words='' files=%s ;;\n",
+                         manual_takes_file(option) ? "files" : "''");
     }
 }
 
-static void add_words(struct results_text *script, const struct cli_command *command)
+static void add_words(struct util_text *script, const struct cli_command *command)
 {
     switch (manual_words_of(command)) {
     case MANUAL_SCENARIOS:
-        results_text_add(script, "        files=scenarios\n");
+        util_text_add(script, "        files=scenarios\n");
         break;
     case MANUAL_FILES:
-        results_text_add(script, "        files=files\n");
+        util_text_add(script, "        files=files\n");
         break;
     case MANUAL_CHOICES:
-        results_text_add(script, "        if [ \"$COMP_CWORD\" -eq 2 ]; then\n            words='");
+        util_text_add(script, "        if [ \"$COMP_CWORD\" -eq 2 ]; then\n            words='");
         manual_choices(script, command->usage);
-        results_text_add(script, "'\n        else\n            files=files\n        fi\n");
+        util_text_add(script, "'\n        else\n            files=files\n        fi\n");
         break;
     case MANUAL_COMMANDS:
-        results_text_add(script, "        words=$commands\n");
+        util_text_add(script, "        words=$commands\n");
         break;
     case MANUAL_OTHER:
     default:
@@ -93,40 +93,40 @@ static void add_words(struct results_text *script, const struct cli_command *com
     }
 }
 
-static void add_command(struct results_text *script, const struct cli_command *command)
+static void add_command(struct util_text *script, const struct cli_command *command)
 {
-    results_text_format(script, "    %s)\n        options='", command->name);
+    util_text_format(script, "    %s)\n        options='", command->name);
     for (uint32_t i = 0; i < command->n_options; i++) {
         add_name(script, &command->options[i]);
-        results_text_char(script, ' ');
+        util_text_char(script, ' ');
     }
-    results_text_add(script, "--help'\n");
+    util_text_add(script, "--help'\n");
     add_words(script, command);
-    results_text_add(script, "        case $previous in\n");
+    util_text_add(script, "        case $previous in\n");
     for (uint32_t i = 0; i < command->n_options; i++) {
         if (command->options[i].argument != NULL) {
             add_value(script, &command->options[i]);
         }
     }
-    results_text_add(script, "        esac\n        ;;\n");
+    util_text_add(script, "        esac\n        ;;\n");
 }
 
-void manual_bash(struct results_text *script)
+void manual_bash(struct util_text *script)
 {
-    results_text_add(script, script_head);
-    results_text_add(script, "    local commands='");
+    util_text_add(script, script_head);
+    util_text_add(script, "    local commands='");
     for (const struct cli_command *const *c = cli_commands(); *c != NULL; c++) {
-        results_text_format(script, "%s%s", c == cli_commands() ? "" : " ", (*c)->name);
+        util_text_format(script, "%s%s", c == cli_commands() ? "" : " ", (*c)->name);
     }
-    results_text_add(script, "'\n"
-                             "    if [ \"$COMP_CWORD\" -eq 1 ]; then\n"
-                             "        COMPREPLY=($(compgen -W \"$commands --help --version\""
-                             " -- \"$current\"))\n"
-                             "        return\n"
-                             "    fi\n"
-                             "    case ${COMP_WORDS[1]} in\n");
+    util_text_add(script, "'\n"
+                          "    if [ \"$COMP_CWORD\" -eq 1 ]; then\n"
+                          "        COMPREPLY=($(compgen -W \"$commands --help --version\""
+                          " -- \"$current\"))\n"
+                          "        return\n"
+                          "    fi\n"
+                          "    case ${COMP_WORDS[1]} in\n");
     for (const struct cli_command *const *c = cli_commands(); *c != NULL; c++) {
         add_command(script, *c);
     }
-    results_text_add(script, script_tail);
+    util_text_add(script, script_tail);
 }

@@ -15,30 +15,30 @@ static const char *const script_head =
     "complete -c recoup -n __fish_use_subcommand -l help -d 'Show help'\n"
     "complete -c recoup -n __fish_use_subcommand -l version -d 'Print the version'\n";
 
-static void add_start(struct results_text *script, const struct cli_command *command)
+static void add_start(struct util_text *script, const struct cli_command *command)
 {
-    results_text_format(script, "complete -c recoup -n '__fish_seen_subcommand_from %s'",
-                        command->name);
+    util_text_format(script, "complete -c recoup -n '__fish_seen_subcommand_from %s'",
+                     command->name);
 }
 
-static void add_option(struct results_text *script, const struct cli_command *command,
+static void add_option(struct util_text *script, const struct cli_command *command,
                        const struct cli_option *option)
 {
     add_start(script, command);
-    results_text_format(script, " -%c %s", option->name[1] == '\0' ? 's' : 'l', option->name);
+    util_text_format(script, " -%c %s", option->name[1] == '\0' ? 's' : 'l', option->name);
     if (option->type.choices != NULL) {
-        results_text_add(script, " -x -a '");
+        util_text_add(script, " -x -a '");
         manual_choices(script, option->type.choices);
-        results_text_char(script, '\'');
+        util_text_char(script, '\'');
     } else if (option->argument != NULL) {
-        results_text_add(script, manual_takes_file(option) ? " -r -F" : " -x");
+        util_text_add(script, manual_takes_file(option) ? " -r -F" : " -x");
     }
-    results_text_add(script, " -d ");
+    util_text_add(script, " -d ");
     manual_quoted(script, option->help, "\\'");
-    results_text_char(script, '\n');
+    util_text_char(script, '\n');
 }
 
-static void add_words(struct results_text *script, const struct cli_command *command)
+static void add_words(struct util_text *script, const struct cli_command *command)
 {
     enum manual_words words = manual_words_of(command);
 
@@ -48,36 +48,36 @@ static void add_words(struct results_text *script, const struct cli_command *com
     add_start(script, command);
     switch (words) {
     case MANUAL_SCENARIOS:
-        results_text_add(script, " -F -a '(__recoup_installed)'\n");
+        util_text_add(script, " -F -a '(__recoup_installed)'\n");
         break;
     case MANUAL_CHOICES:
-        results_text_add(script, " -F -a '");
+        util_text_add(script, " -F -a '");
         manual_choices(script, command->usage);
-        results_text_add(script, "'\n");
+        util_text_add(script, "'\n");
         break;
     case MANUAL_COMMANDS:
-        results_text_add(script, " -a '");
+        util_text_add(script, " -a '");
         for (const struct cli_command *const *c = cli_commands(); *c != NULL; c++) {
-            results_text_format(script, "%s%s", c == cli_commands() ? "" : " ", (*c)->name);
+            util_text_format(script, "%s%s", c == cli_commands() ? "" : " ", (*c)->name);
         }
-        results_text_add(script, "'\n");
+        util_text_add(script, "'\n");
         break;
     case MANUAL_FILES:
     case MANUAL_OTHER:
     default:
-        results_text_add(script, " -F\n");
+        util_text_add(script, " -F\n");
         break;
     }
 }
 
-void manual_fish(struct results_text *script)
+void manual_fish(struct util_text *script)
 {
-    results_text_add(script, script_head);
+    util_text_add(script, script_head);
     for (const struct cli_command *const *c = cli_commands(); *c != NULL; c++) {
-        results_text_format(script, "complete -c recoup -n __fish_use_subcommand -a %s -d ",
-                            (*c)->name);
+        util_text_format(script, "complete -c recoup -n __fish_use_subcommand -a %s -d ",
+                         (*c)->name);
         manual_quoted(script, (*c)->summary, "\\'");
-        results_text_char(script, '\n');
+        util_text_char(script, '\n');
         for (uint32_t i = 0; i < (*c)->n_options; i++) {
             add_option(script, *c, &(*c)->options[i]);
         }

@@ -14,7 +14,7 @@
 #define PATH_SIZE 4096u
 
 // Writes and clears `text`. False after a message.
-static bool save(struct results_text *text, const char *folder, const char *name)
+static bool save(struct util_text *text, const char *folder, const char *name)
 {
     char path[PATH_SIZE];
     int size = snprintf(path, sizeof(path), "%s/%s", folder, name);
@@ -23,7 +23,7 @@ static bool save(struct results_text *text, const char *folder, const char *name
     if (size > 0 && (size_t)size < sizeof(path)) {
         int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
 
-        error = fd < 0 ? errno : results_text_write(text, fd);
+        error = fd < 0 ? errno : util_text_write(text, fd);
         if (fd >= 0 && close(fd) != 0 && error == 0) {
             error = errno;
         }
@@ -31,11 +31,11 @@ static bool save(struct results_text *text, const char *folder, const char *name
     if (error != 0) {
         (void)fprintf(stderr, "recoup_manual: %s/%s: %s\n", folder, name, strerror(error));
     }
-    results_text_clear(text);
+    util_text_clear(text);
     return error == 0;
 }
 
-static bool save_pages(struct results_text *text, const char *version, const char *folder)
+static bool save_pages(struct util_text *text, const char *version, const char *folder)
 {
     bool done;
 
@@ -53,11 +53,11 @@ static bool save_pages(struct results_text *text, const char *version, const cha
     return done;
 }
 
-static bool save_completions(struct results_text *text, const char *folder)
+static bool save_completions(struct util_text *text, const char *folder)
 {
     static const struct {
         const char *name;
-        void (*write)(struct results_text *script);
+        void (*write)(struct util_text *script);
     } shells[] = {
         {"recoup.bash", manual_bash}, {"_recoup", manual_zsh}, {"recoup.fish", manual_fish}};
     bool done = true;
@@ -71,15 +71,15 @@ static bool save_completions(struct results_text *text, const char *folder)
 
 int main(int argc, char **argv)
 {
-    struct results_text text;
+    struct util_text text;
     bool done;
 
     if (argc != 3) {
         (void)fputs("usage: recoup_manual VERSION FOLDER\n", stderr);
         return CLI_USAGE;
     }
-    results_text_init(&text);
+    util_text_init(&text);
     done = save_pages(&text, argv[1], argv[2]) && save_completions(&text, argv[2]);
-    results_text_release(&text);
+    util_text_release(&text);
     return done ? CLI_DONE : CLI_OUTSIDE;
 }

@@ -36,17 +36,17 @@ static const char *dashes(const struct cli_option *option)
     return option->name[1] == '\0' ? "-" : "--";
 }
 
-static void add_option(struct results_text *page, const struct cli_option *option)
+static void add_option(struct util_text *page, const struct cli_option *option)
 {
-    results_text_format(page, "- `%s%s%s%s%s`: %s\n", dashes(option), option->name,
-                        option->argument != NULL ? " " : "",
-                        option->argument != NULL ? option->argument : "",
-                        option->repeats ? " ..." : "", option->help);
+    util_text_format(page, "- `%s%s%s%s%s`: %s\n", dashes(option), option->name,
+                     option->argument != NULL ? " " : "",
+                     option->argument != NULL ? option->argument : "",
+                     option->repeats ? " ..." : "", option->help);
 }
 
-static void add_shared_options(struct results_text *page)
+static void add_shared_options(struct util_text *page)
 {
-    results_text_add(page, "\n## Shared options\n\n");
+    util_text_add(page, "\n## Shared options\n\n");
     for (const struct cli_command *const *c = cli_commands(); *c != NULL; c++) {
         for (uint32_t i = 0; i < (*c)->n_options; i++) {
             const struct cli_option *first = find_shared(&(*c)->options[i]);
@@ -58,16 +58,16 @@ static void add_shared_options(struct results_text *page)
     }
 }
 
-static void add_command(struct results_text *page, const struct cli_command *command)
+static void add_command(struct util_text *page, const struct cli_command *command)
 {
     uint32_t own = 0;
     uint32_t shared = 0;
 
-    results_text_format(page, "\n### %s\n\n%s.\n\n```text\nrecoup %s %s\n```\n", command->name,
-                        command->summary, command->name, command->usage);
+    util_text_format(page, "\n### %s\n\n%s.\n\n```text\nrecoup %s %s\n```\n", command->name,
+                     command->summary, command->name, command->usage);
     for (uint32_t i = 0; i < command->n_options; i++) {
         if (find_shared(&command->options[i]) == NULL) {
-            results_text_add(page, own++ == 0 ? "\n" : "");
+            util_text_add(page, own++ == 0 ? "\n" : "");
             add_option(page, &command->options[i]);
         }
     }
@@ -75,30 +75,30 @@ static void add_command(struct results_text *page, const struct cli_command *com
         const struct cli_option *option = &command->options[i];
 
         if (find_shared(option) != NULL) {
-            results_text_format(page, "%s`%s%s`", shared++ == 0 ? "\nShared options: " : ", ",
-                                dashes(option), option->name);
+            util_text_format(page, "%s`%s%s`", shared++ == 0 ? "\nShared options: " : ", ",
+                             dashes(option), option->name);
         }
     }
-    results_text_add(page, shared > 0 ? ".\n" : "");
+    util_text_add(page, shared > 0 ? ".\n" : "");
 }
 
-static void add_exit_codes(struct results_text *page)
+static void add_exit_codes(struct util_text *page)
 {
-    results_text_add(page, "\n## Exit codes\n\n| Code | Meaning | For particular commands |\n"
-                           "|--:|---|---|\n");
+    util_text_add(page, "\n## Exit codes\n\n| Code | Meaning | For particular commands |\n"
+                        "|--:|---|---|\n");
     for (const struct cli_exit_code *row = cli_exit_codes(); row->meaning != NULL; row++) {
-        results_text_format(page, "| %d | %s | ", row->code, row->meaning);
+        util_text_format(page, "| %d | %s | ", row->code, row->meaning);
         for (const char *const *special = row->special; *special != NULL; special++) {
-            results_text_format(page, "%s%s", special != row->special ? "<br>" : "", *special);
+            util_text_format(page, "%s%s", special != row->special ? "<br>" : "", *special);
         }
-        results_text_add(page, " |\n");
+        util_text_add(page, " |\n");
     }
-    results_text_add(page, "\n" CLI_EXIT_CODES_ORDER "\n");
+    util_text_add(page, "\n" CLI_EXIT_CODES_ORDER "\n");
 }
 
-void manual_reference(struct results_text *page)
+void manual_reference(struct util_text *page)
 {
-    results_text_add(
+    util_text_add(
         page,
         "<!-- Generated. To update: scripts/test --update -->\n"
         "# Commands\n\n"
@@ -109,7 +109,7 @@ void manual_reference(struct results_text *page)
     add_shared_options(page);
     for (const struct cli_command *const *c = cli_commands(); *c != NULL; c++) {
         if (cli_command_heading(*c) != NULL) {
-            results_text_format(page, "\n## %s\n", cli_command_heading(*c));
+            util_text_format(page, "\n## %s\n", cli_command_heading(*c));
         }
         add_command(page, *c);
     }

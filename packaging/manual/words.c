@@ -41,22 +41,22 @@ bool manual_takes_file(const struct cli_option *option)
     return false;
 }
 
-void manual_choices(struct results_text *text, const char *choices)
+void manual_choices(struct util_text *text, const char *choices)
 {
     for (const char *c = choices; *c != '\0' && *c != ' '; c++) {
-        results_text_char(text, *c == '|' ? ' ' : *c);
+        util_text_char(text, *c == '|' ? ' ' : *c);
     }
 }
 
-void manual_quoted(struct results_text *out, const char *text, const char *quote)
+void manual_quoted(struct util_text *out, const char *text, const char *quote)
 {
-    results_text_char(out, '\'');
+    util_text_char(out, '\'');
     for (const char *c = text; *c != '\0'; c++) {
         if (*c == '\'') {
-            results_text_add(out, quote);
+            util_text_add(out, quote);
         } else {
-            results_text_char(out, *c);
+            util_text_char(out, *c);
         }
     }
-    results_text_char(out, '\'');
+    util_text_char(out, '\'');
 }

@@ -21,57 +21,57 @@ static const char *const script_head =
     "    names=(\n";
 
 // A text within the brackets or behind the colon of a specification for _arguments.
-static void add_escaped(struct results_text *script, const char *text)
+static void add_escaped(struct util_text *script, const char *text)
 {
     for (const char *c = text; *c != '\0'; c++) {
         if (*c == '\'') {
-            results_text_add(script, "'\\''");
+            util_text_add(script, "'\\''");
             continue;
         }
         if (strchr("[]:\\", *c) != NULL) {
-            results_text_char(script, '\\');
+            util_text_char(script, '\\');
         }
-        results_text_char(script, *c);
+        util_text_char(script, *c);
     }
 }
 
-static void add_option(struct results_text *script, const struct cli_option *option)
+static void add_option(struct util_text *script, const struct cli_option *option)
 {
-    results_text_format(script, " \\\n            '%s%s%s[", option->repeats ? "*" : "",
-                        option->name[1] == '\0' ? "-" : "--", option->name);
+    util_text_format(script, " \\\n            '%s%s%s[", option->repeats ? "*" : "",
+                     option->name[1] == '\0' ? "-" : "--", option->name);
     add_escaped(script, option->help);
-    results_text_char(script, ']');
+    util_text_char(script, ']');
     if (option->argument != NULL) {
-        results_text_char(script, ':');
+        util_text_char(script, ':');
         add_escaped(script, option->argument);
-        results_text_char(script, ':');
+        util_text_char(script, ':');
         if (option->type.choices != NULL) {
-            results_text_char(script, '(');
+            util_text_char(script, '(');
             manual_choices(script, option->type.choices);
-            results_text_char(script, ')');
+            util_text_char(script, ')');
         } else if (manual_takes_file(option)) {
-            results_text_add(script, "_files");
+            util_text_add(script, "_files");
         }
     }
-    results_text_char(script, '\'');
+    util_text_char(script, '\'');
 }
 
-static void add_words(struct results_text *script, const struct cli_command *command)
+static void add_words(struct util_text *script, const struct cli_command *command)
 {
     switch (manual_words_of(command)) {
     case MANUAL_SCENARIOS:
-        results_text_add(script, " \\\n            '*:scenario:_recoup_scenarios'");
+        util_text_add(script, " \\\n            '*:scenario:_recoup_scenarios'");
         break;
     case MANUAL_FILES:
-        results_text_add(script, " \\\n            '*:file:_files'");
+        util_text_add(script, " \\\n            '*:file:_files'");
         break;
     case MANUAL_CHOICES:
-        results_text_add(script, " \\\n            '1:what:(");
+        util_text_add(script, " \\\n            '1:what:(");
         manual_choices(script, command->usage);
-        results_text_add(script, ")' \\\n            '*:file:_files'");
+        util_text_add(script, ")' \\\n            '*:file:_files'");
         break;
     case MANUAL_COMMANDS:
-        results_text_add(script, " \\\n            '1:command:(($names))'");
+        util_text_add(script, " \\\n            '1:command:(($names))'");
         break;
     case MANUAL_OTHER:
     default:
@@ -79,35 +79,35 @@ static void add_words(struct results_text *script, const struct cli_command *com
     }
 }
 
-void manual_zsh(struct results_text *script)
+void manual_zsh(struct util_text *script)
 {
-    results_text_add(script, script_head);
+    util_text_add(script, script_head);
     for (const struct cli_command *const *c = cli_commands(); *c != NULL; c++) {
-        results_text_format(script, "        '%s:", (*c)->name);
+        util_text_format(script, "        '%s:", (*c)->name);
         add_escaped(script, (*c)->summary);
-        results_text_add(script, "'\n");
+        util_text_add(script, "'\n");
     }
-    results_text_add(script, "    )\n"
-                             "    _arguments -C '--help[show help]' \\\n"
-                             "        '--version[print the version]' \\\n"
-                             "        '1:command:->command' '*::argument:->argument'\n"
-                             "    case $state in\n"
-                             "    command) _describe command names ;;\n"
-                             "    argument)\n"
-                             "        case $line[1] in\n");
+    util_text_add(script, "    )\n"
+                          "    _arguments -C '--help[show help]' \\\n"
+                          "        '--version[print the version]' \\\n"
+                          "        '1:command:->command' '*::argument:->argument'\n"
+                          "    case $state in\n"
+                          "    command) _describe command names ;;\n"
+                          "    argument)\n"
+                          "        case $line[1] in\n");
     for (const struct cli_command *const *c = cli_commands(); *c != NULL; c++) {
-        results_text_format(script, "        %s)\n            _arguments '--help[show help]'",
-                            (*c)->name);
+        util_text_format(script, "        %s)\n            _arguments '--help[show help]'",
+                         (*c)->name);
         for (uint32_t i = 0; i < (*c)->n_options; i++) {
             add_option(script, &(*c)->options[i]);
         }
         add_words(script, *c);
-        results_text_add(script, "\n            ;;\n");
+        util_text_add(script, "\n            ;;\n");
     }
-    results_text_add(script, "        esac\n"
-                             "        ;;\n"
-                             "    esac\n"
-                             "}\n"
-                             "\n"
-                             "_recoup \"$@\"\n");
+    util_text_add(script, "        esac\n"
+                          "        ;;\n"
+                          "    esac\n"
+                          "}\n"
+                          "\n"
+                          "_recoup \"$@\"\n");
 }

@@ -1,6 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-recoup_folder(recoup_cli inputs)
-target_link_libraries(recoup_cli PUBLIC advisor inspect scenarios_print)
+#
+# The commands call cli/, and its table lists them, so both are one library with the tools.
+set(program ${PROJECT_SOURCE_DIR}/program)
+recoup_static_library(recoup_cli *.c inputs/*.c
+    ${program}/commands/*/*.c ${program}/commands/*/*/*.c ${program}/tools/*/*.c
+    ${program}/tools/*/*/*.c)
+target_link_libraries(recoup_cli PUBLIC charts importer loader_print
+    PRIVATE recoup_sqlite recoup_gsl recoup_jansson)
+set(play ${program}/tools/play)
+recoup_embed(recoup_cli tools/play/assets.h
+    play_html=${play}/play.html play_css=${play}/play.css play_js=${play}/play.js)
 target_compile_definitions(recoup_cli PRIVATE RECOUP_VERSION="${PROJECT_VERSION}")
 recoup_commit(recoup_cli)
 add_executable(recoup main.c)

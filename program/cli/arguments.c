@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "cli/command.h"
-#include "scenarios/loader/loader.h"
+#include "loader/loader.h"
 #include "util/allocate.h"
 #include "util/nearest.h"
 
@@ -45,22 +45,22 @@ static bool is_choice(const char *choices, const char *value)
 }
 
 // "text, json or markdown".
-static void add_choices(struct results_text *text, const char *choices)
+static void add_choices(struct util_text *text, const char *choices)
 {
     while (*choices != '\0') {
         size_t n = strcspn(choices, "|");
         const char *next = choices + n + (choices[n] == '|' ? 1 : 0);
 
-        results_text_bytes(text, choices, n);
+        util_text_bytes(text, choices, n);
         if (*next != '\0') {
-            results_text_add(text, strchr(next, '|') != NULL ? ", " : " or ");
+            util_text_add(text, strchr(next, '|') != NULL ? ", " : " or ");
         }
         choices = next;
     }
 }
 
 static void unknown_option(const struct cli_command *command, const char *name, size_t size,
-                           struct results_text *errors)
+                           struct util_text *errors)
 {
     struct cli_nearest nearest;
     char typed[CLI_NEAREST_SIZE];
@@ -75,16 +75,16 @@ static void unknown_option(const struct cli_command *command, const char *name, 
         }
     }
     cli_nearest_offer(&nearest, "help");
-    results_text_format(errors, "unknown option '--%s'", typed);
+    util_text_format(errors, "unknown option '--%s'", typed);
     bool has_set = option_find(command, "set", 3) < command->n_options;
     if (has_set && strcmp(typed, "config") == 0) {
-        results_text_add(errors, "; to use a Flink configuration, add --set config-file=FILE\n");
+        util_text_add(errors, "; to use a Flink configuration, add --set config-file=FILE\n");
     } else if (has_set && strcmp(typed, "profile") == 0) {
-        results_text_add(errors, "; to use another profile, add --set profile=NAME\n");
+        util_text_add(errors, "; to use another profile, add --set profile=NAME\n");
     } else if (nearest.best != NULL) {
-        results_text_format(errors, "; did you mean '--%s'?\n", nearest.best);
+        util_text_format(errors, "; did you mean '--%s'?\n", nearest.best);
     } else {
-        results_text_format(errors, "; see recoup %s --help\n", command->name);
+        util_text_format(errors, "; see recoup %s --help\n", command->name);
     }
 }
 
@@ -108,35 +108,35 @@ static bool parse_duration(const char *text, uint64_t *ns)
 }
 
 static void option_add(struct cli_arguments *arguments, uint32_t index, const char *value,
-                       struct results_text *errors)
+                       struct util_text *errors)
 {
     const struct cli_option *option = &arguments->command->options[index];
     uint64_t number = 0;
 
     if (!option->repeats && already_given(arguments, index)) {
-        results_text_format(errors, "option '%s%s' can be given only once\n", dashes(option->name),
-                            option->name);
+        util_text_format(errors, "option '%s%s' can be given only once\n", dashes(option->name),
+                         option->name);
         return;
     }
     if (option->type.kind == CLI_TYPE_CHOICE && !is_choice(option->type.choices, value)) {
-        results_text_format(errors, "%s%s: expected ", dashes(option->name), option->name);
+        util_text_format(errors, "%s%s: expected ", dashes(option->name), option->name);
         add_choices(errors, option->type.choices);
-        results_text_format(errors, ", found '%s'\n", value);
+        util_text_format(errors, ", found '%s'\n", value);
         return;
     }
     if (option->type.kind == CLI_TYPE_NUMBER &&
         (!cli_parse_seed(value, &number) || number < option->type.min ||
          number > option->type.max)) {
-        results_text_format(
+        util_text_format(
             errors, "%s%s: expected a number from %" PRIu64 " to %" PRIu64 ", found '%s'\n",
             dashes(option->name), option->name, option->type.min, option->type.max, value);
         return;
     }
     if (option->type.kind == CLI_TYPE_DURATION && !parse_duration(value, &number)) {
-        results_text_format(errors,
-                            "--%s: expected a duration above 0 with a unit, such as '90 s' or 4h, "
-                            "found '%s'\n",
-                            option->name, value);
+        util_text_format(errors,
+                         "--%s: expected a duration above 0 with a unit, such as '90 s' or 4h, "
+                         "found '%s'\n",
+                         option->name, value);
         return;
     }
     arguments->given[arguments->n_given++] = (struct cli_given){index, value, number};
@@ -154,15 +154,15 @@ static bool looks_like_option(const struct cli_command *command, const char *wor
 }
 
 static int parse_value(struct cli_arguments *arguments, uint32_t index, const char *value, int i,
-                       int argc, char **argv, struct results_text *errors)
+                       int argc, char **argv, struct util_text *errors)
 {
     const struct cli_option *option = &arguments->command->options[index];
 
     if (value != NULL) {
         option_add(arguments, index, value, errors);
     } else if (i + 1 >= argc || looks_like_option(arguments->command, argv[i + 1])) {
-        results_text_format(errors, "option '%s%s' needs a value: %s%s %s\n", dashes(option->name),
-                            option->name, dashes(option->name), option->name, option->argument);
+        util_text_format(errors, "option '%s%s' needs a value: %s%s %s\n", dashes(option->name),
+                         option->name, dashes(option->name), option->name, option->argument);
     } else {
         option_add(arguments, index, argv[++i], errors);
     }
@@ -171,14 +171,14 @@ static int parse_value(struct cli_arguments *arguments, uint32_t index, const ch
 
 // `-j 4` or `-j4`.
 static int parse_letter(struct cli_arguments *arguments, int i, int argc, char **argv,
-                        struct results_text *errors)
+                        struct util_text *errors)
 {
     const struct cli_command *command = arguments->command;
     uint32_t index = option_find(command, argv[i] + 1, 1);
 
     if (index == command->n_options || command->options[index].type.kind == CLI_TYPE_FLAG) {
-        results_text_format(errors, "unknown option '%s'; see recoup %s --help\n", argv[i],
-                            command->name);
+        util_text_format(errors, "unknown option '%s'; see recoup %s --help\n", argv[i],
+                         command->name);
         return i;
     }
     return parse_value(arguments, index, argv[i][2] != '\0' ? argv[i] + 2 : NULL, i, argc, argv,
@@ -187,7 +187,7 @@ static int parse_letter(struct cli_arguments *arguments, int i, int argc, char *
 
 // Parses the option at argv[i]. Returns the index of the last word that belongs to it.
 static int parse_option(struct cli_arguments *arguments, int i, int argc, char **argv,
-                        struct results_text *errors)
+                        struct util_text *errors)
 {
     const struct cli_command *command = arguments->command;
     const char *name = argv[i] + 2;
@@ -201,7 +201,7 @@ static int parse_option(struct cli_arguments *arguments, int i, int argc, char *
         unknown_option(command, name, size, errors);
     } else if (command->options[index].type.kind == CLI_TYPE_FLAG) {
         if (value != NULL) {
-            results_text_format(errors, "option '--%.*s' takes no value\n", (int)size, name);
+            util_text_format(errors, "option '--%.*s' takes no value\n", (int)size, name);
         } else {
             option_add(arguments, index, "", errors);
         }
@@ -211,12 +211,12 @@ static int parse_option(struct cli_arguments *arguments, int i, int argc, char *
     return i;
 }
 
-static void check_words(const struct cli_arguments *arguments, struct results_text *errors)
+static void check_words(const struct cli_arguments *arguments, struct util_text *errors)
 {
     const struct cli_command *command = arguments->command;
 
     if (arguments->n_words < command->words_min) {
-        results_text_format(errors, "%s; see recoup %s --help\n", command->missing, command->name);
+        util_text_format(errors, "%s; see recoup %s --help\n", command->missing, command->name);
     }
     // With a blank in place of its '=', the value of an override becomes an argument.
     bool may_be_secret = false;
@@ -226,20 +226,20 @@ static void check_words(const struct cli_arguments *arguments, struct results_te
                          strchr(given->value, '=') == NULL;
     }
     for (uint32_t i = command->words_max; i < arguments->n_words; i++) {
-        results_text_format(errors, "unexpected argument '%s'; see recoup %s --help\n",
-                            may_be_secret ? "***" : arguments->words[i], command->name);
+        util_text_format(errors, "unexpected argument '%s'; see recoup %s --help\n",
+                         may_be_secret ? "***" : arguments->words[i], command->name);
     }
 }
 
 bool cli_arguments_parse(struct cli_arguments *arguments, const struct cli_command *command,
-                         int argc, char **argv, struct results_text *errors)
+                         int argc, char **argv, struct util_text *errors)
 {
     bool options = true;
 
     memset(arguments, 0, sizeof(*arguments));
     arguments->command = command;
     if (argc < 0 || (uint32_t)argc > CLI_ARGUMENTS_MAX) {
-        results_text_format(errors, "too many arguments; the limit is %u\n", CLI_ARGUMENTS_MAX);
+        util_text_format(errors, "too many arguments; the limit is %u\n", CLI_ARGUMENTS_MAX);
         return false;
     }
     arguments->held.memo = util_memo_create();

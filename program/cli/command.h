@@ -118,7 +118,7 @@ const struct cli_command *cli_command_find(const char *name);
 // be released in both cases. Long options are never abbreviated, `--name VALUE` or
 // `--name=VALUE`, anywhere; `--` ends them.
 bool cli_arguments_parse(struct cli_arguments *arguments, const struct cli_command *command,
-                         int argc, char **argv, struct results_text *errors);
+                         int argc, char **argv, struct util_text *errors);
 void cli_arguments_release(struct cli_arguments *arguments); // accepts a zeroed one
 // The value of an option that is given at most once; NULL when it is not given.
 const char *cli_arguments_value(const struct cli_arguments *arguments, const char *name);

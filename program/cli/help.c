@@ -6,8 +6,8 @@
 
 #include "cli/output.h"
 #include "cli/program.h"
-#include "flink/hazards/print.h"
-#include "results/run/topics.h"
+#include "experiment/run/topics.h"
+#include "hazards/print.h"
 #include "util/nearest.h"
 
 #define HELP_COLUMN 26u
@@ -96,53 +96,53 @@ static const char *listed_as(const struct cli_command *command)
     return command->summary;
 }
 
-void cli_help_program(struct results_text *text)
+void cli_help_program(struct util_text *text)
 {
-    results_text_add(text, CLI_DESCRIPTION "\n\nUsage: recoup COMMAND [OPTIONS]\n");
+    util_text_add(text, CLI_DESCRIPTION "\n\nUsage: recoup COMMAND [OPTIONS]\n");
     for (const struct cli_command *const *c = cli_commands(); *c != NULL; c++) {
         if (cli_command_heading(*c) != NULL) {
-            results_text_format(text, "\n%s:\n", cli_command_heading(*c));
+            util_text_format(text, "\n%s:\n", cli_command_heading(*c));
         }
-        results_text_format(text, "  %-11s %s\n", (*c)->name, listed_as(*c));
+        util_text_format(text, "  %-11s %s\n", (*c)->name, listed_as(*c));
     }
-    results_text_add(text, "\nExample: recoup lint --config config.yaml\n"
-                           "See also: recoup COMMAND --help, recoup help exit-codes, "
-                           "recoup --version\n");
+    util_text_add(text, "\nExample: recoup lint --config config.yaml\n"
+                        "See also: recoup COMMAND --help, recoup help exit-codes, "
+                        "recoup --version\n");
 }
 
-static void print_exit_codes(struct results_page *page)
+static void print_exit_codes(struct util_page *page)
 {
     for (const struct cli_exit_code *row = cli_exit_codes(); row->meaning != NULL; row++) {
         char label[16];
 
         (void)snprintf(label, sizeof(label), "%3d", row->code);
-        results_page_wrap(page, label, 5, RESULTS_PLAIN, row->meaning);
+        util_page_wrap(page, label, 5, UTIL_PLAIN, row->meaning);
         for (const char *const *special = row->special; *special != NULL; special++) {
-            results_page_wrap(page, "     -", 7, RESULTS_PLAIN, *special);
+            util_page_wrap(page, "     -", 7, UTIL_PLAIN, *special);
         }
     }
-    results_page_line(page);
-    results_page_wrap(page, "", 0, RESULTS_PLAIN, CLI_EXIT_CODES_ORDER);
+    util_page_line(page);
+    util_page_wrap(page, "", 0, UTIL_PLAIN, CLI_EXIT_CODES_ORDER);
 }
 
-static void option_line(struct results_page *page, const char *left, const char *help)
+static void option_line(struct util_page *page, const char *left, const char *help)
 {
     char label[HELP_COLUMN + 1];
 
     if (strlen(left) + 4 > HELP_COLUMN) {
-        results_text_format(page->text, "  %s\n", left);
+        util_text_format(page->text, "  %s\n", left);
         left = "";
     }
     (void)snprintf(label, sizeof(label), "%s%s", left[0] != '\0' ? "  " : "", left);
-    results_page_wrap(page, label, HELP_COLUMN, RESULTS_PLAIN, help);
+    util_page_wrap(page, label, HELP_COLUMN, UTIL_PLAIN, help);
 }
 
 // Paragraphs are wrapped anew; lines that begin with blanks or a list's word stay as they are.
-static void put_about(struct results_page *page, const char *about)
+static void put_about(struct util_page *page, const char *about)
 {
-    struct results_text words;
+    struct util_text words;
 
-    results_text_init(&words);
+    util_text_init(&words);
     while (*about != '\0') {
         size_t size = strcspn(about, "\n");
         bool listed = memchr(about, ' ', size) != NULL && strstr(about, "  ") != NULL &&
@@ -150,22 +150,22 @@ static void put_about(struct results_page *page, const char *about)
 
         if (size == 0 || listed) {
             if (words.size > 0) {
-                results_page_wrap(page, "", 0, RESULTS_PLAIN, results_text_string(&words));
+                util_page_wrap(page, "", 0, UTIL_PLAIN, util_text_string(&words));
             }
-            results_text_clear(&words);
-            results_text_bytes(page->text, about, size);
-            results_text_char(page->text, '\n');
+            util_text_clear(&words);
+            util_text_bytes(page->text, about, size);
+            util_text_char(page->text, '\n');
         } else {
-            results_text_add(&words, words.size > 0 ? " " : "");
-            results_text_bytes(&words, about, size);
+            util_text_add(&words, words.size > 0 ? " " : "");
+            util_text_bytes(&words, about, size);
         }
         about += size + (about[size] == '\n' ? 1 : 0);
     }
-    results_text_release(&words);
+    util_text_release(&words);
 }
 
 // What an example is for stands above it: both would not fit one line.
-static void put_examples(struct results_text *text, const char *line)
+static void put_examples(struct util_text *text, const char *line)
 {
     while (*line != '\0') {
         const char *comment = strstr(line, "  # ");
@@ -174,29 +174,29 @@ static void put_examples(struct results_text *text, const char *line)
         if (comment != NULL && comment < line + size) {
             size_t command = (size_t)(comment - line);
 
-            results_text_format(text, "  # %.*s\n", (int)(size - command - 4), comment + 4);
-            results_text_format(text, "  %.*s\n", (int)command, line);
+            util_text_format(text, "  # %.*s\n", (int)(size - command - 4), comment + 4);
+            util_text_format(text, "  %.*s\n", (int)command, line);
         } else {
-            results_text_format(text, "  %.*s\n", (int)size, line);
+            util_text_format(text, "  %.*s\n", (int)size, line);
         }
         line += size + (line[size] == '\n' ? 1 : 0);
     }
 }
 
-void cli_help_command(const struct cli_command *command, struct results_text *text)
+void cli_help_command(const struct cli_command *command, struct util_text *text)
 {
-    const struct results_style style = {.width = HELP_WIDTH};
-    struct results_page page;
-    struct results_text words;
+    const struct util_style style = {.width = HELP_WIDTH};
+    struct util_page page;
+    struct util_text words;
 
-    results_page_init(&page, text, &style);
-    results_text_init(&words);
-    results_text_format(&words, "recoup %s %s", command->name, command->usage);
-    results_page_wrap(&page, "Usage: ", 7, RESULTS_PLAIN, results_text_string(&words));
-    results_text_release(&words);
-    results_text_format(text, "\n%s.\n\n", command->summary);
+    util_page_init(&page, text, &style);
+    util_text_init(&words);
+    util_text_format(&words, "recoup %s %s", command->name, command->usage);
+    util_page_wrap(&page, "Usage: ", 7, UTIL_PLAIN, util_text_string(&words));
+    util_text_release(&words);
+    util_text_format(text, "\n%s.\n\n", command->summary);
     put_about(&page, command->about);
-    results_text_add(text, "Options (defaults in parentheses):\n");
+    util_text_add(text, "Options (defaults in parentheses):\n");
     for (uint32_t i = 0; i < command->n_options; i++) {
         const struct cli_option *option = &command->options[i];
         char left[96];
@@ -209,7 +209,7 @@ void cli_help_command(const struct cli_command *command, struct results_text *te
     }
     option_line(&page, "--help", "show this help");
     if (command->examples != NULL) {
-        results_text_add(text, "\nExamples:\n");
+        util_text_add(text, "\nExamples:\n");
         put_examples(text, command->examples);
     }
 }
@@ -240,11 +240,11 @@ static int help_execute(const struct cli_program *program, const struct cli_argu
     const char *word = arguments->n_words > 0 ? arguments->words[0] : NULL;
     const struct cli_command *command = word != NULL ? cli_command_find(word) : NULL;
     const char *format = cli_arguments_value(arguments, "format");
-    const struct results_style style = {.width = cli_width(HELP_WIDTH)};
+    const struct util_style style = {.width = cli_width(HELP_WIDTH)};
     bool is_index = word != NULL && (strcmp(word, "rules") == 0 || strcmp(word, "RULE") == 0);
     bool is_markdown = format != NULL && strcmp(format, "text") != 0;
-    struct results_text text = {0};
-    struct results_page page;
+    struct util_text text = {0};
+    struct util_page page;
     int code;
 
     (void)program;
@@ -252,7 +252,7 @@ static int help_execute(const struct cli_program *program, const struct cli_argu
         cli_complain("--format %s is available only for: recoup help rules", format);
         return CLI_USAGE;
     }
-    results_page_init(&page, &text, &style);
+    util_page_init(&page, &text, &style);
     if (word == NULL) {
         cli_help_program(&text);
     } else if (command != NULL) {
@@ -265,12 +265,12 @@ static int help_execute(const struct cli_program *program, const struct cli_argu
         hazard_print_manual(&text);
     } else if (is_index) {
         hazard_print_index(&page);
-    } else if (!results_print_topic(word, &page)) {
-        results_text_release(&text);
+    } else if (!run_print_topic(word, &page)) {
+        util_text_release(&text);
         return unknown_topic(word);
     }
     code = cli_output_page(&text);
-    results_text_release(&text);
+    util_text_release(&text);
     return code;
 }
 

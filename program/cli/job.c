@@ -8,10 +8,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "campaigns/scenario_files.h"
 #include "cli/lint_config.h"
 #include "cli/output.h"
-#include "importers/import.h"
+#include "experiment/scenario_files.h"
+#include "import/import.h"
 #include "util/allocate.h"
 #include "util/input/input.h"
 #include "util/replace_file.h"
@@ -30,9 +30,8 @@ static bool keep_copy(struct cli_job *job)
 {
     job->copy_fd =
         util_temporary_open(getenv("TMPDIR"), "recoup-config", (uint64_t)getpid(), &job->copy);
-    int error = job->copy_fd >= 0
-                    ? results_write_bytes(job->copy_fd, job->file.text, job->file.size)
-                    : errno;
+    int error =
+        job->copy_fd >= 0 ? util_write_bytes(job->copy_fd, job->file.text, job->file.size) : errno;
     if (error != 0) {
         cli_complain("cannot copy the configuration to the temporary file %s: %s; specify a file "
                      "instead of a pipe",
@@ -136,21 +135,21 @@ static int read_config(struct cli_job *job, const struct cli_arguments *argument
 static int import(struct cli_job *job, const struct util_held *held)
 {
     const struct util_held_input *fetched = util_held_find(held, job->path);
-    struct results_text errors = {0};
+    struct util_text errors = {0};
     struct stat status;
     bool is_file = util_input_stat(job->path, &status) == 0 && S_ISREG(status.st_mode);
     if (fetched != NULL) {
-        results_text_bytes(&job->imported, fetched->text.data, fetched->text.size);
-    } else if (is_file ? campaign_kind_of(job->path) == CAMPAIGN_KIND_OTHER
-                       : results_import_is_job_folder(job->path)) {
-        const char *warning = results_import_scenario(job->path, &job->imported, &errors);
+        util_text_bytes(&job->imported, fetched->text.data, fetched->text.size);
+    } else if (is_file ? experiment_kind_of(job->path) == EXPERIMENT_KIND_OTHER
+                       : import_is_job_folder(job->path)) {
+        const char *warning = import_scenario(job->path, &job->imported, &errors);
         if (warning != NULL) {
             cli_complain("warning: %s", warning);
         }
     }
     int code = errors.size > 0 ? CLI_USAGE : CLI_DONE;
     cli_complain_lines(&errors);
-    results_text_release(&errors);
+    util_text_release(&errors);
     return code;
 }
 
@@ -162,7 +161,7 @@ static bool is_one_job(const struct cli_arguments *arguments)
     const char *path = arguments->words[0];
     return arguments->n_words == 1 &&
            (util_is_url(path) || (util_input_stat(path, &status) == 0 &&
-                                  (S_ISREG(status.st_mode) || results_import_is_job_folder(path))));
+                                  (S_ISREG(status.st_mode) || import_is_job_folder(path))));
 }
 
 // Returns false after a message if one of several paths is a recorded job.
@@ -170,10 +169,11 @@ static bool has_only_scenarios(const struct cli_arguments *arguments)
 {
     for (uint32_t i = 0; i < arguments->n_words; i++) {
         const char *path = arguments->words[i];
-        const char *what = util_is_url(path) ? "a recorded job"
-                           : can_be_reopened(path) && campaign_kind_of(path) == CAMPAIGN_KIND_OTHER
-                               ? results_import_what(path)
-                               : NULL;
+        const char *what =
+            util_is_url(path) ? "a recorded job"
+            : can_be_reopened(path) && experiment_kind_of(path) == EXPERIMENT_KIND_OTHER
+                ? import_what(path)
+                : NULL;
         if (what != NULL) {
             cli_complain("%s is %s; give it as the only path, or convert it with recoup import",
                          path, what);
@@ -201,7 +201,7 @@ int cli_job_open(struct cli_job *job, const struct cli_arguments *arguments)
 
 void cli_job_release(struct cli_job *job)
 {
-    results_text_release(&job->imported);
+    util_text_release(&job->imported);
     config_release(&job->file);
     cli_overlays_release(&job->overlays);
     if (job->copy != NULL && job->copy_fd >= 0) {

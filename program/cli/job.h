@@ -7,7 +7,7 @@
 
 #include "cli/command.h"
 #include "cli/lint_config.h"
-#include "scenarios/config/config.h"
+#include "config/config.h"
 
 #define CLI_CONFIG_OPTION                                                                          \
     {                                                                                              \
@@ -22,7 +22,7 @@
 
 struct cli_job {
     const char *path;             // NULL: none was given
-    struct results_text imported; // the scenario of a recorded job; otherwise empty
+    struct util_text imported;    // the scenario of a recorded job; otherwise empty
     struct config_file file;
     struct cli_overlays overlays;
     const struct config *config; // NULL without --config

@@ -10,8 +10,8 @@
 
 #include "cli/lint_users.h"
 #include "cli/output.h"
-#include "flink/hazards/print.h"
-#include "scenarios/loader/flink_keys.h"
+#include "hazards/print.h"
+#include "loader/flink_keys.h"
 #include "util/allocate.h"
 #include "util/array.h"
 #include "util/nearest.h"
@@ -29,7 +29,7 @@ struct checkup {
     struct cli_overlays overlays;
     struct cli_lint_users users;
     const char *format;
-    struct results_text text;
+    struct util_text text;
     const char *example;       // the first rule with an error or a warning; or NULL
     struct hazard_case *cases; // only for the formats other than text
     uint32_t n_files, n_cases, capacity, n_foreign;
@@ -233,16 +233,16 @@ static const struct config *selection(const struct config_file *file, const char
 // A finding takes kilobytes and a script can have thousands of jobs, so text keeps no case.
 static void add_case(struct checkup *checkup, struct hazard_case *item)
 {
-    const struct results_style style = {.width = cli_width(RESULTS_PAGE_WIDTH_MIN * 2)};
-    struct results_page page;
+    const struct util_style style = {.width = cli_width(UTIL_PAGE_WIDTH_MIN * 2)};
+    struct util_page page;
     if (strcmp(checkup->format, "text") != 0) {
         UTIL_ARRAY_RESERVE(checkup->cases, checkup->capacity, checkup->n_cases + 1);
         checkup->cases[checkup->n_cases++] = *item;
         return;
     }
-    results_page_init(&page, &checkup->text, &style);
+    util_page_init(&page, &checkup->text, &style);
     hazard_print_case(item, &page);
-    results_printed_add_case(&checkup->all->printed, item);
+    run_printed_add_case(&checkup->all->printed, item);
     if (checkup->example == NULL && item->report.n_errors + item->report.n_warnings != 0) {
         checkup->example = item->report.findings[0].hazard->name;
     }
@@ -328,12 +328,12 @@ static void add_script_case(struct checkup *checkup, const struct scenario *scen
 
 static int print(struct checkup *checkup)
 {
-    struct results_text *text = &checkup->text;
+    struct util_text *text = &checkup->text;
 
     if (strcmp(checkup->format, "text") == 0) {
         if (checkup->example != NULL) {
-            results_text_format(text, "To read about a rule or suppress it: recoup help %s\n",
-                                checkup->example);
+            util_text_format(text, "To read about a rule or suppress it: recoup help %s\n",
+                             checkup->example);
         }
         return cli_output_page(text);
     }
@@ -369,7 +369,7 @@ static void checkup_release(struct checkup *checkup)
     }
     cli_overlays_release(&checkup->overlays);
     cli_lint_users_release(&checkup->users);
-    results_text_release(&checkup->text);
+    util_text_release(&checkup->text);
     free(checkup->errors);
     free(checkup->sources);
     free(checkup->files);

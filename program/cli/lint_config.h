@@ -6,7 +6,7 @@
 
 #include "cli/command.h"
 #include "cli/lint_files.h"
-#include "scenarios/config/config.h"
+#include "config/config.h"
 
 // Examines the Flink configurations among `files`. Returns the exit code.
 int cli_lint_config(const struct cli_arguments *arguments, struct cli_lint_files *files);

@@ -9,10 +9,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "campaigns/scenario_files.h"
 #include "cli/command.h"
 #include "cli/output.h"
-#include "scenarios/config/config.h"
+#include "config/config.h"
+#include "experiment/scenario_files.h"
 #include "util/allocate.h"
 #include "util/array.h"
 #include "util/input/held.h"
@@ -95,10 +95,10 @@ static enum cli_lint_type type_of(const char *path)
         (stat(path, &status) != 0 || !S_ISREG(status.st_mode) || access(path, R_OK) != 0)) {
         return CLI_LINT_SCENARIO;
     }
-    enum campaign_kind kind = campaign_kind_of(path);
+    enum experiment_kind kind = experiment_kind_of(path);
 
-    if (kind != CAMPAIGN_KIND_OTHER) {
-        return kind == CAMPAIGN_KIND_SWEEP ? CLI_LINT_SWEEP : CLI_LINT_SCENARIO;
+    if (kind != EXPERIMENT_KIND_OTHER) {
+        return kind == EXPERIMENT_KIND_SWEEP ? CLI_LINT_SWEEP : CLI_LINT_SCENARIO;
     }
     int error = config_read(&file, path);
     // The configuration linter reports a lack of memory.
@@ -139,8 +139,8 @@ static bool may_be_configuration(const char *path)
 
 static int add_folder(struct cli_lint_files *files, const char *path, bool is_config)
 {
-    struct campaign_files found;
-    int code = campaign_files_find_all(&found, &path, 1) ? CLI_DONE : CLI_USAGE;
+    struct experiment_files found;
+    int code = experiment_files_find_all(&found, &path, 1) ? CLI_DONE : CLI_USAGE;
 
     files->has_folder = true;
     if (code != CLI_DONE) {
@@ -158,7 +158,7 @@ static int add_folder(struct cli_lint_files *files, const char *path, bool is_co
 
         add(files, other, is_config && type == CLI_LINT_SWEEP ? CLI_LINT_OTHER : type, false);
     }
-    campaign_files_release(&found);
+    experiment_files_release(&found);
     return code;
 }
 
@@ -175,7 +175,7 @@ void cli_lint_complain(struct cli_lint_files *files, const struct scenario_messa
                        uint32_t n_messages, const char *severity)
 {
     for (uint32_t i = 0; i < n_messages; i++) {
-        if (results_printed_add(&files->printed, &messages[i])) {
+        if (run_printed_add(&files->printed, &messages[i])) {
             cli_complain_input(&messages[i], 1, severity);
         }
     }
@@ -187,18 +187,18 @@ void cli_lint_files_release(struct cli_lint_files *files)
         free(files->list[i].path);
     }
     free(files->list);
-    results_printed_release(&files->printed);
+    run_printed_release(&files->printed);
     *files = (struct cli_lint_files){0};
 }
 
 static char *find_below(const struct stat *base, const char *const *paths, uint32_t n_paths)
 {
-    struct campaign_files files;
+    struct experiment_files files;
     char *user = NULL;
 
     // After an error, the files found so far are still valid. If none of them uses the base, the
     // caller reports the base's own errors.
-    (void)campaign_files_find(&files, paths, n_paths);
+    (void)experiment_files_find(&files, paths, n_paths);
     for (uint32_t i = 0; user == NULL && i < files.count; i++) {
         struct stat other;
 
@@ -207,7 +207,7 @@ static char *find_below(const struct stat *base, const char *const *paths, uint3
             user = util_strdup(files.list[i].path);
         }
     }
-    campaign_files_release(&files);
+    experiment_files_release(&files);
     return user;
 }
 

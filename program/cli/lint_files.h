@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "results/run/lint.h"
+#include "experiment/run/lint.h"
 
 enum cli_lint_type {
     CLI_LINT_SCENARIO, // also a pipe and a file that cannot be read
@@ -29,7 +29,7 @@ struct cli_lint_files { // starts zeroed, except for is_strict
     uint32_t counts[CLI_LINT_OTHER + 1]; // by type; those of other types in folders are not listed
     bool has_folder;
     bool is_strict; // warnings fail too
-    struct results_printed printed; // the messages about these files so far
+    struct run_printed printed; // the messages about these files so far
 };
 
 // Adds a file, or the files below a folder. With `is_config`, a file is taken for a configuration,

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "flink/hazards/catalogue.h"
+#include "hazards/catalogue.h"
 #include "util/allocate.h"
 #include "util/array.h"
 #include "util/names.h"

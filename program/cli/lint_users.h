@@ -5,7 +5,7 @@
 #define RECOUP_CLI_LINT_USERS_H
 
 #include "cli/lint_files.h"
-#include "scenarios/config/config.h"
+#include "config/config.h"
 
 struct cli_lint_users { // starts zeroed
     struct cli_lint_use *uses;

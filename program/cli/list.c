@@ -6,9 +6,9 @@
 #include "cli/output.h"
 #include "cli/program.h"
 #include "cli/shipped.h"
-#include "results/run/lists.h"
-#include "scenarios/loader/options.h"
-#include "scenarios/loader/sweep/sweep.h"
+#include "experiment/run/lists.h"
+#include "loader/options.h"
+#include "loader/sweep/sweep.h"
 #include "util/nearest.h"
 
 enum list_format { LIST_TEXT, LIST_JSON, LIST_MARKDOWN, LIST_SCHEMA, LIST_FORMATS };
@@ -23,7 +23,7 @@ struct list_kind {
 
 static int print_invariants(FILE *out, enum scenario_format format)
 {
-    return results_list_invariants(out, format == SCENARIO_FORMAT_JSON);
+    return run_list_invariants(out, format == SCENARIO_FORMAT_JSON);
 }
 
 static const struct list_kind kinds[] = {
@@ -70,7 +70,7 @@ static int print(const struct list_kind *kind, enum list_format format)
         return strcmp(kind->name, "sweep") == 0 ? print_sweep(format) : print_options(format);
     }
     if (format == LIST_MARKDOWN) {
-        return results_list_metrics_markdown(stdout);
+        return run_list_metrics_markdown(stdout);
     }
     return kind->print(stdout, format == LIST_JSON ? SCENARIO_FORMAT_JSON : SCENARIO_FORMAT_TEXT);
 }

@@ -9,9 +9,9 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include "campaigns/pool/pool.h"
 #include "cli/inputs/pipes.h"
 #include "cli/output.h"
+#include "experiment/pool/pool.h"
 
 #define PLAIN_NS INT64_C(10000000000) // between lines where there is no terminal
 #define FAILURES_SHOWN 3u
@@ -29,7 +29,7 @@ int cli_many_init(struct cli_many *many, const struct cli_program *program,
     many->program = program;
     many->arguments = arguments;
     many->runs = (uint32_t)cli_arguments_number(arguments, "runs", runs);
-    many->workers = (uint32_t)cli_arguments_number(arguments, "j", campaign_pool_default_workers());
+    many->workers = (uint32_t)cli_arguments_number(arguments, "j", pool_default_workers());
     many->terminal = isatty(STDERR_FILENO) == 1;
     return cli_overrides_collect(&many->overrides, arguments);
 }
@@ -53,7 +53,7 @@ int cli_many_load(struct cli_many *many, const char *const *sets, uint32_t n_set
 static void write_error(const char *text)
 {
     // There is nobody left to tell when standard error fails.
-    (void)results_write_bytes(STDERR_FILENO, text, strlen(text));
+    (void)util_write_bytes(STDERR_FILENO, text, strlen(text));
 }
 
 void cli_many_close_line(struct cli_many *many)
@@ -86,12 +86,12 @@ void cli_many_progress(void *context, const char *line, int64_t now_ns)
 
 static void show_remark(void *context, const char *line)
 {
-    struct results_text text = {0};
+    struct util_text text = {0};
 
     cli_many_close_line(context);
-    results_text_add(&text, line);
+    util_text_add(&text, line);
     cli_complain_lines(&text);
-    results_text_release(&text);
+    util_text_release(&text);
 }
 
 static void tick(void *context, uint64_t ended, uint64_t wanted)
@@ -109,7 +109,7 @@ static void tick(void *context, uint64_t ended, uint64_t wanted)
     } else {
         (void)snprintf(line, sizeof(line), "%" PRIu64 " of %" PRIu64 " %s", ended, wanted,
                        many->counted);
-        cli_many_progress(many, line, campaign_clock_ns());
+        cli_many_progress(many, line, pool_clock_ns());
     }
 }
 
@@ -120,77 +120,76 @@ static bool drain(void *context)
     return cli_signals_came(&many->signals);
 }
 
-struct campaign_many_events cli_many_events(struct cli_many *many, const char *counted)
+struct pool_events cli_many_events(struct cli_many *many, const char *counted)
 {
     many->counted = counted;
-    many->said_ns = campaign_clock_ns();
-    return (struct campaign_many_events){many, drain, tick, cli_many_progress, show_remark};
+    many->said_ns = pool_clock_ns();
+    return (struct pool_events){many, drain, tick, cli_many_progress, show_remark};
 }
 
-int cli_many_execute(struct cli_many *many, struct campaign_many *campaign)
+int cli_many_execute(struct cli_many *many, struct experiment_table *table)
 {
-    struct campaign_many_events events = cli_many_events(many, "runs");
-    enum campaign_many_result result;
+    struct pool_events events = cli_many_events(many, "runs");
+    enum experiment_status result;
     int code;
 
-    campaign->simulations = many->simulations;
-    result = campaign_many_execute(campaign, many->workers, &events);
+    table->simulations = many->simulations;
+    result = experiment_fill(table, many->workers, &events);
     cli_many_close_line(many);
-    many->made += campaign->ended;
+    many->made += table->ended;
     code = cli_signals_exit(&many->signals);
-    if (result == CAMPAIGN_MANY_OUTSIDE) {
-        cli_complain("%s", campaign->message);
+    if (result == EXPERIMENT_OUTSIDE) {
+        cli_complain("%s", table->message);
         return CLI_OUTSIDE;
     }
-    if (result == CAMPAIGN_MANY_DRAINED && many->made == 0) {
+    if (result == EXPERIMENT_DRAINED && many->made == 0) {
         cli_complain("interrupted before the first run ended; there is no result");
         return code != CLI_DONE ? code : CLI_INCOMPLETE;
     }
-    if (result == CAMPAIGN_MANY_DRAINED) {
+    if (result == EXPERIMENT_DRAINED) {
         cli_complain("interrupted after %" PRIu64 " of %" PRIu64 " runs; the result covers only "
                      "these runs",
-                     campaign->ended, (uint64_t)campaign->n_cases * campaign->n_seeds);
+                     table->ended, (uint64_t)table->n_cases * table->n_seeds);
         many->drained = true;
     }
     return CLI_DONE;
 }
 
-bool cli_many_sweep(struct cli_many *many, struct campaign_sweep_options *options,
-                    struct campaign_sweep_outcome *outcome)
+bool cli_many_sweep(struct cli_many *many, struct sweep_options *options,
+                    struct sweep_outcome *outcome)
 {
     options->version = RECOUP_VERSION;
     options->workers = many->workers;
     options->events = cli_many_events(many, "runs");
     options->simulations = many->simulations;
-    campaign_sweep_outcome_release(outcome);
-    const bool succeeded = campaign_sweep_run(options, outcome);
+    sweep_outcome_release(outcome);
+    const bool succeeded = sweep_run_all(options, outcome);
 
     cli_many_close_line(many);
     return succeeded;
 }
 
-int cli_many_complain_of_sweep(struct campaign_sweep_outcome *outcome)
+int cli_many_complain_of_sweep(struct sweep_outcome *outcome)
 {
-    cli_complain("%s", results_text_string(&outcome->message));
+    cli_complain("%s", util_text_string(&outcome->message));
     return outcome->refused ? CLI_USAGE : CLI_OUTSIDE;
 }
 
-int cli_many_check_runs(const struct campaign_many *campaign, uint32_t one)
+int cli_many_check_runs(const struct experiment_table *table, uint32_t one)
 {
     uint32_t shown = 0;
     int code = CLI_DONE;
 
-    for (uint32_t r = 0; r < campaign->n_seeds; r++) {
-        const struct campaign_many_run *run =
-            &campaign->runs[(uint64_t)one * campaign->n_seeds + r];
-        const struct results_record_facts *facts = &run->record.facts;
+    for (uint32_t r = 0; r < table->n_seeds; r++) {
+        const struct experiment_run *run = &table->runs[(uint64_t)one * table->n_seeds + r];
+        const struct run_record_facts *facts = &run->record.facts;
 
         if (!run->ended && run->failure == NULL) { // not made, after an interruption
             continue;
         }
         if (!run->ended) {
             if (shown++ < FAILURES_SHOWN) {
-                cli_complain("seed %" PRIu64 ": the run has no result: %s", campaign->seeds[r],
+                cli_complain("seed %" PRIu64 ": the run has no result: %s", table->seeds[r],
                              run->failure);
             }
             code = cli_worse(code, CLI_OUTSIDE);

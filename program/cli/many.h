@@ -4,11 +4,11 @@
 #ifndef RECOUP_CLI_MANY_H
 #define RECOUP_CLI_MANY_H
 
-#include "campaigns/many.h"
-#include "campaigns/sweep/sweep.h"
 #include "cli/overrides.h"
 #include "cli/program.h"
 #include "cli/signals.h"
+#include "commands/sweep/runner/sweep.h"
+#include "experiment/table.h"
 
 #define CLI_DEADLINE_OPTION                                                                        \
     {                                                                                              \
@@ -28,7 +28,7 @@ struct cli_many {
     bool drained;                         // a signal came before all runs were made; some were
     bool waiting;                         // it was said that what runs is waited for
     uint64_t made;                        // runs, by all calls of cli_many_execute
-    struct campaign_counter *simulations; // borrowed; may be NULL
+    struct experiment_counter *simulations; // borrowed; may be NULL
     const char *counted;                  // "runs"
     int64_t said_ns;
 };
@@ -43,24 +43,24 @@ void cli_many_release(struct cli_many *many);
 // wrong with it.
 int cli_many_load(struct cli_many *many, const char *const *sets, uint32_t n_sets,
                   struct scenario *scenario);
-// Progress and interruption of a campaign that counts something else; the line of the progress is
+// Progress and interruption of a table that counts something else; the line of the progress is
 // to be closed before anything else is printed.
-struct campaign_many_events cli_many_events(struct cli_many *many, const char *counted);
+struct pool_events cli_many_events(struct cli_many *many, const char *counted);
 // Shows a line of progress: in place on a terminal, and every ten seconds elsewhere. `context` is a
 // struct cli_many.
 void cli_many_progress(void *context, const char *line, int64_t now_ns);
 void cli_many_close_line(struct cli_many *many);
 // Makes all runs. CLI_DONE: at least one has been made, and all unless `drained`.
-int cli_many_execute(struct cli_many *many, struct campaign_many *campaign);
+int cli_many_execute(struct cli_many *many, struct experiment_table *table);
 // Completes the options of a sweep, and runs it. `outcome` must be zeroed or from an earlier call,
 // and is to be released. Returns false if it has an error message.
-bool cli_many_sweep(struct cli_many *many, struct campaign_sweep_options *options,
-                    struct campaign_sweep_outcome *outcome);
+bool cli_many_sweep(struct cli_many *many, struct sweep_options *options,
+                    struct sweep_outcome *outcome);
 // Prints that message and returns its exit code.
-int cli_many_complain_of_sweep(struct campaign_sweep_outcome *outcome);
+int cli_many_complain_of_sweep(struct sweep_outcome *outcome);
 // The exit code for a case's runs that have no result, show a bug or met the event limit. It prints
 // a message for the first kind.
-int cli_many_check_runs(const struct campaign_many *campaign, uint32_t one);
+int cli_many_check_runs(const struct experiment_table *table, uint32_t one);
 
 // `recoup run` with --runs.
 int cli_run_many(const struct cli_program *program, const struct cli_arguments *arguments);

@@ -13,7 +13,7 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include "flink/hazards/catalogue.h"
+#include "hazards/catalogue.h"
 #include "util/replace_file.h"
 #include "util/shown.h"
 
@@ -41,48 +41,48 @@ static int output_failed(int error)
     return CLI_OUTSIDE;
 }
 
-int cli_output_result(const struct results_text *text)
+int cli_output_result(const struct util_text *text)
 {
-    int error = results_text_write(text, STDOUT_FILENO);
+    int error = util_text_write(text, STDOUT_FILENO);
 
     return error == 0 ? CLI_DONE : output_failed(error);
 }
 
-int cli_output_page(const struct results_text *text)
+int cli_output_page(const struct util_text *text)
 {
-    struct results_text shown;
+    struct util_text shown;
     int code;
 
-    results_text_init(&shown);
-    results_shown_lines(&shown, text->data != NULL ? text->data : "", text->size);
+    util_text_init(&shown);
+    util_shown_lines(&shown, text->data != NULL ? text->data : "", text->size);
     code = cli_output_result(&shown);
-    results_text_release(&shown);
+    util_text_release(&shown);
     return code;
 }
 
 void cli_screen_open(struct cli_screen *screen, const struct cli_arguments *arguments)
 {
-    struct results_style style;
+    struct util_style style;
 
     *screen = (struct cli_screen){.is_json = arguments != NULL &&
                                              cli_arguments_is(arguments, "format", "json")};
     cli_style(&style, arguments);
-    results_page_init(&screen->page, &screen->text, &style);
+    util_page_init(&screen->page, &screen->text, &style);
 }
 
 int cli_screen_print(struct cli_screen *screen)
 {
-    struct results_text shown = {0};
+    struct util_text shown = {0};
 
-    (screen->is_json ? results_shown_json : results_shown_lines)(
-        &shown, results_text_string(&screen->text), screen->text.size);
+    (screen->is_json ? util_shown_json : util_shown_lines)(&shown, util_text_string(&screen->text),
+                                                           screen->text.size);
     int code = cli_output_result(&shown);
-    results_text_release(&shown);
-    results_text_release(&screen->text);
+    util_text_release(&shown);
+    util_text_release(&screen->text);
     return code;
 }
 
-int cli_output_lines(struct results_text *text)
+int cli_output_lines(struct util_text *text)
 {
     struct cli_screen wrapped;
 
@@ -90,13 +90,13 @@ int cli_output_lines(struct results_text *text)
         return cli_output_page(text);
     }
     cli_screen_open(&wrapped, NULL);
-    results_page_lines(&wrapped.page, results_text_string(text));
+    util_page_lines(&wrapped.page, util_text_string(text));
     return cli_screen_print(&wrapped);
 }
 
-int cli_output_replace(const char *path, const char *what, const struct results_text *text)
+int cli_output_replace(const char *path, const char *what, const struct util_text *text)
 {
-    int error = results_replace_file(path, text, (uint64_t)getpid());
+    int error = util_replace_file(path, text, (uint64_t)getpid());
 
     if (error != 0) {
         cli_complain("%s: the %s cannot be written: %s", path, what, strerror(error));
@@ -104,16 +104,16 @@ int cli_output_replace(const char *path, const char *what, const struct results_
     return error == 0 ? CLI_DONE : CLI_OUTSIDE;
 }
 
-bool cli_output_allowed(const char *path, enum results_output kind, const char *before,
+bool cli_output_allowed(const char *path, enum util_output kind, const char *before,
                         const char *after)
 {
-    struct results_text why = {0};
-    bool allowed = results_output_allowed(path, kind, &why);
+    struct util_text why = {0};
+    bool allowed = util_output_allowed(path, kind, &why);
 
     if (!allowed) {
-        cli_complain("%s%s%s", before, results_text_string(&why), after);
+        cli_complain("%s%s%s", before, util_text_string(&why), after);
     }
-    results_text_release(&why);
+    util_text_release(&why);
     return allowed;
 }
 
@@ -178,47 +178,47 @@ int cli_output_close(void)
 }
 
 // A message is one line; what it lists stands below it, indented by two blanks.
-static void put_message(struct results_text *line, const char *message)
+static void put_message(struct util_text *line, const char *message)
 {
     static const char item[] = "\n  ";
     const char *next;
 
     while ((next = strstr(message, item)) != NULL) {
-        struct results_text piece;
+        struct util_text piece;
 
-        results_text_init(&piece);
-        results_text_bytes(&piece, message, (size_t)(next - message));
-        results_shown(line, results_text_string(&piece));
-        results_text_release(&piece);
-        results_text_add(line, item);
+        util_text_init(&piece);
+        util_text_bytes(&piece, message, (size_t)(next - message));
+        util_shown(line, util_text_string(&piece));
+        util_text_release(&piece);
+        util_text_add(line, item);
         message = next + strlen(item);
     }
-    results_shown(line, message);
+    util_shown(line, message);
 }
 
 void cli_complain(const char *format, ...)
 {
-    struct results_text message;
-    struct results_text line;
+    struct util_text message;
+    struct util_text line;
     va_list arguments;
 
-    results_text_init(&message);
+    util_text_init(&message);
     va_start(arguments, format);
-    results_text_arguments(&message, format, arguments);
+    util_text_arguments(&message, format, arguments);
     va_end(arguments);
-    results_text_init(&line);
-    results_text_add(&line, "recoup: ");
-    put_message(&line, results_text_string(&message));
-    results_text_char(&line, '\n');
+    util_text_init(&line);
+    util_text_add(&line, "recoup: ");
+    put_message(&line, util_text_string(&message));
+    util_text_char(&line, '\n');
     // There is nobody left to tell when standard error fails.
-    (void)results_text_write(&line, STDERR_FILENO);
-    results_text_release(&line);
-    results_text_release(&message);
+    (void)util_text_write(&line, STDERR_FILENO);
+    util_text_release(&line);
+    util_text_release(&message);
 }
 
-void cli_complain_lines(struct results_text *lines)
+void cli_complain_lines(struct util_text *lines)
 {
-    const char *line = results_text_string(lines);
+    const char *line = util_text_string(lines);
 
     while (*line != '\0') {
         size_t size = strcspn(line, "\n");
@@ -231,14 +231,14 @@ void cli_complain_lines(struct results_text *lines)
 void cli_complain_input(const struct scenario_message *messages, uint32_t n_messages,
                         const char *severity)
 {
-    struct results_text text;
+    struct util_text text;
 
-    results_text_init(&text);
+    util_text_init(&text);
     for (uint32_t i = 0; i < n_messages; i++) {
-        results_message(&text, &messages[i], severity);
+        run_print_message(&text, &messages[i], severity);
     }
-    (void)results_text_write(&text, STDERR_FILENO);
-    results_text_release(&text);
+    (void)util_text_write(&text, STDERR_FILENO);
+    util_text_release(&text);
 }
 
 int cli_complain_scenario(const struct scenario *scenario, int error)
@@ -293,7 +293,7 @@ uint32_t cli_width(uint32_t elsewhere)
     return elsewhere;
 }
 
-void cli_style(struct results_style *style, const struct cli_arguments *arguments)
+void cli_style(struct util_style *style, const struct cli_arguments *arguments)
 {
     const char *color = arguments != NULL ? cli_arguments_value(arguments, "color") : NULL;
     const char *terminal = getenv("TERM");

@@ -4,11 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "advisor/advise/experiments/job.h"
 #include "cli/lint_config.h"
 #include "cli/output.h"
-#include "scenarios/loader/loader.h"
-#include "scenarios/loader/redact.h"
+#include "commands/advise/cells/job.h"
+#include "loader/loader.h"
+#include "loader/redact.h"
 #include "util/allocate.h"
 #include "util/shell.h"
 
@@ -54,14 +54,14 @@ static int collect_failure(struct cli_overrides *overrides, const struct cli_arg
     return CLI_DONE;
 }
 
-static void collect_config_words(struct results_text *words, const struct cli_arguments *arguments)
+static void collect_config_words(struct util_text *words, const struct cli_arguments *arguments)
 {
     for (uint32_t i = 0; i < arguments->n_given; i++) {
         const char *name = arguments->command->options[arguments->given[i].option].name;
 
         if (strcmp(name, "config") == 0 || strcmp(name, "overlay") == 0) {
-            results_text_format(words, " --%s ", name);
-            results_shell_word(words, arguments->given[i].value);
+            util_text_format(words, " --%s ", name);
+            util_shell_word(words, arguments->given[i].value);
         }
     }
 }
@@ -102,8 +102,8 @@ void cli_overrides_release(struct cli_overrides *overrides)
 {
     cli_job_release(&overrides->job);
     hazard_overrides_release(&overrides->sets);
-    results_text_release(&overrides->config_words);
-    results_text_release(&overrides->advice_command);
+    util_text_release(&overrides->config_words);
+    util_text_release(&overrides->advice_command);
     free(overrides->faults);
     memset(overrides, 0, sizeof(*overrides));
 }
@@ -131,13 +131,13 @@ static bool changes_result(const char *name)
 }
 
 // Command, files, and the options that matter.
-static void repeat_words(struct results_text *text, const struct cli_arguments *arguments,
+static void repeat_words(struct util_text *text, const struct cli_arguments *arguments,
                          const char *command, bool with_seed)
 {
-    results_text_add(text, command);
+    util_text_add(text, command);
     for (uint32_t i = 0; i < arguments->n_words; i++) {
-        results_text_char(text, ' ');
-        results_shell_file(text, arguments->words[i]);
+        util_text_char(text, ' ');
+        util_shell_file(text, arguments->words[i]);
     }
     for (uint32_t i = 0; i < arguments->n_given; i++) {
         const struct cli_given *given = &arguments->given[i];
@@ -151,37 +151,37 @@ static void repeat_words(struct results_text *text, const struct cli_arguments *
             continue; // curve adds the failure with its time
         }
         if (changes_result(option->name) && (with_seed || strcmp(option->name, "seed") != 0)) {
-            results_text_format(text, " --%s ", option->name);
+            util_text_format(text, " --%s ", option->name);
             if (strcmp(option->name, "set") == 0) {
                 scenario_set_quote(text, given->value);
             } else {
-                results_shell_word(text, given->value);
+                util_shell_word(text, given->value);
             }
         }
     }
 }
 
-static void repeat(struct results_text *text, const struct cli_program *program,
+static void repeat(struct util_text *text, const struct cli_program *program,
                    const struct cli_arguments *arguments, const char *command, bool with_seed)
 {
-    results_shell_word(text, program->name);
-    results_text_char(text, ' ');
+    util_shell_word(text, program->name);
+    util_text_char(text, ' ');
     repeat_words(text, arguments, command, with_seed);
 }
 
-void cli_command_words(struct results_text *text, const struct cli_arguments *arguments)
+void cli_command_words(struct util_text *text, const struct cli_arguments *arguments)
 {
     repeat_words(text, arguments, "run", false);
 }
 
-void cli_command_repeat(struct results_text *text, const struct cli_program *program,
+void cli_command_repeat(struct util_text *text, const struct cli_program *program,
                         const struct cli_arguments *arguments)
 {
     repeat(text, program, arguments, arguments->command->name, true);
 }
 
 // `options` ends with NULL.
-static void repeat_with(struct results_text *text, const struct cli_program *program,
+static void repeat_with(struct util_text *text, const struct cli_program *program,
                         const struct cli_arguments *arguments, const char *const *options)
 {
     cli_command_repeat(text, program, arguments);
@@ -190,18 +190,18 @@ static void repeat_with(struct results_text *text, const struct cli_program *pro
 
         for (size_t k = 0; options[k] != NULL; k++) {
             if (strcmp(name, options[k]) == 0) {
-                struct results_text value = {0};
+                struct util_text value = {0};
 
                 scenario_list_redact(&value, arguments->given[i].value);
-                results_text_format(text, " --%s ", name);
-                results_shell_word(text, results_text_string(&value));
-                results_text_release(&value);
+                util_text_format(text, " --%s ", name);
+                util_shell_word(text, util_text_string(&value));
+                util_text_release(&value);
             }
         }
     }
 }
 
-void cli_command_resume(struct results_text *text, const struct cli_program *program,
+void cli_command_resume(struct util_text *text, const struct cli_program *program,
                         const struct cli_arguments *arguments, bool has_shard)
 {
     static const char *const options[] = {"shard", "vary", "fixes", "runs", "where", NULL};
@@ -209,19 +209,19 @@ void cli_command_resume(struct results_text *text, const struct cli_program *pro
     repeat_with(text, program, arguments, has_shard ? options : options + 1);
 }
 
-void cli_command_but_seed(struct results_text *text, const struct cli_program *program,
+void cli_command_but_seed(struct util_text *text, const struct cli_program *program,
                           const struct cli_arguments *arguments)
 {
     repeat(text, program, arguments, arguments->command->name, false);
 }
 
-void cli_command_explain(struct results_text *text, const struct cli_program *program,
+void cli_command_explain(struct util_text *text, const struct cli_program *program,
                          const struct cli_arguments *arguments)
 {
     repeat(text, program, arguments, "explain", true);
 }
 
-void cli_command_run(struct results_text *text, const struct cli_program *program,
+void cli_command_run(struct util_text *text, const struct cli_program *program,
                      const struct cli_arguments *arguments)
 {
     repeat(text, program, arguments, "run", true);

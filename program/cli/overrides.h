@@ -6,8 +6,8 @@
 #define RECOUP_CLI_OVERRIDES_H
 
 #include "cli/job.h"
-#include "flink/hazards/catalogue.h"
-#include "scenarios/loader/failure.h"
+#include "hazards/catalogue.h"
+#include "loader/failure.h"
 
 #define CLI_FAILURE_OPTION                                                                         \
     {                                                                                              \
@@ -27,8 +27,8 @@ struct cli_overrides { // must not be moved
     struct hazard_overrides sets;
     const char **faults;
     struct scenario_failure failure;  // has the pause even without --failure
-    struct results_text config_words; // " --config FILE --overlay FILE" as given, or empty
-    struct results_text advice_command; // as in struct advise_input, once it is needed
+    struct util_text config_words;    // " --config FILE --overlay FILE" as given, or empty
+    struct util_text advice_command;  // as in struct advise_input, once it is needed
 };
 
 // Returns CLI_DONE, or another code after a message. To be released in both cases.
@@ -41,21 +41,21 @@ void cli_overrides_release(struct cli_overrides *overrides);
 int cli_load_scenario(struct scenario *scenario, const struct cli_arguments *arguments);
 
 // The command that repeats a run, quoted for a shell: what changes the result, nothing else.
-void cli_command_repeat(struct results_text *text, const struct cli_program *program,
+void cli_command_repeat(struct util_text *text, const struct cli_program *program,
                         const struct cli_arguments *arguments);
 // The command that resumes a sweep, without its --db. Without `has_shard`, it is for all shards.
-void cli_command_resume(struct results_text *text, const struct cli_program *program,
+void cli_command_resume(struct util_text *text, const struct cli_program *program,
                         const struct cli_arguments *arguments, bool has_shard);
 // The command that repeats a run without its seed, so that another can be put behind it.
-void cli_command_but_seed(struct results_text *text, const struct cli_program *program,
+void cli_command_but_seed(struct util_text *text, const struct cli_program *program,
                           const struct cli_arguments *arguments);
 // The same without program and seed, as a database keeps it: "run q72.yaml --set a=b".
-void cli_command_words(struct results_text *text, const struct cli_arguments *arguments);
+void cli_command_words(struct util_text *text, const struct cli_arguments *arguments);
 // `recoup run` with what another command was given.
-void cli_command_run(struct results_text *text, const struct cli_program *program,
+void cli_command_run(struct util_text *text, const struct cli_program *program,
                      const struct cli_arguments *arguments);
 // `recoup explain` for the same run. It has no --tie-seed, so the caller must rule that out.
-void cli_command_explain(struct results_text *text, const struct cli_program *program,
+void cli_command_explain(struct util_text *text, const struct cli_program *program,
                          const struct cli_arguments *arguments);
 
 #endif

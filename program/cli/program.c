@@ -7,16 +7,16 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "campaigns/scenario_files.h"
 #include "cli/inputs/pipes.h"
 #include "cli/inputs/urls.h"
 #include "cli/output.h"
 #include "cli/shipped.h"
-#include "importers/import.h"
+#include "experiment/scenario_files.h"
+#include "import/import.h"
 #include "models/version.h"
 #include "recoup_commit.h"
-#include "results/database/source_digest.h"
-#include "scenarios/loader/loader.h"
+#include "database/source_digest.h"
+#include "loader/loader.h"
 #include "util/allocate.h"
 #include "util/memory_limit.h"
 #include "util/nearest.h"
@@ -67,7 +67,7 @@ const struct cli_command *cli_command_find(const char *name)
     return NULL;
 }
 
-static int print_text(void (*print)(struct results_text *text))
+static int print_text(void (*print)(struct util_text *text))
 {
     struct cli_screen screen;
 
@@ -76,15 +76,15 @@ static int print_text(void (*print)(struct results_text *text))
     return cli_screen_print(&screen);
 }
 
-static void print_version(struct results_text *text)
+static void print_version(struct util_text *text)
 {
-    results_text_format(text,
-                        "recoup " RECOUP_VERSION "\ncommit " RECOUP_COMMIT "\nmodel %d\nprofiles ",
-                        MODEL_VERSION);
+    util_text_format(text,
+                     "recoup " RECOUP_VERSION "\ncommit " RECOUP_COMMIT "\nmodel %d\nprofiles ",
+                     MODEL_VERSION);
     for (const char *c = SCENARIO_PROFILES; *c != '\0'; c++) {
-        results_text_bytes(text, *c == '|' ? ", " : c, *c == '|' ? 2 : 1);
+        util_text_bytes(text, *c == '|' ? ", " : c, *c == '|' ? 2 : 1);
     }
-    results_text_format(text, "\nsource-digest %s\n", results_source_digest());
+    util_text_format(text, "\nsource-digest %s\n", database_source_digest());
 }
 
 static int unknown_command(const char *name)
@@ -123,23 +123,23 @@ static int unknown_command(const char *name)
 // Complains with the command that takes such a file. `what` follows its name.
 static void complain_kind(const char *path, const char *what, const char *command, const char *rest)
 {
-    struct results_text word;
+    struct util_text word;
 
-    results_text_init(&word);
-    results_shell_file(&word, path);
-    cli_complain("%s is %s; use: recoup %s %s%s", path, what, command, results_text_string(&word),
+    util_text_init(&word);
+    util_shell_file(&word, path);
+    cli_complain("%s is %s; use: recoup %s %s%s", path, what, command, util_text_string(&word),
                  rest);
-    results_text_release(&word);
+    util_text_release(&word);
 }
 
 // Says so where a file is a configuration of Flink, or a log.
 static bool is_configuration(const char *path, const char *command)
 {
-    struct results_text message = {0};
-    bool found = campaign_describe_misplaced(path, command, &message);
+    struct util_text message = {0};
+    bool found = experiment_describe_misplaced(path, command, &message);
 
     cli_complain_lines(&message);
-    results_text_release(&message);
+    util_text_release(&message);
     return found;
 }
 
@@ -154,25 +154,24 @@ static bool is_other_kind(const struct cli_arguments *arguments)
         return false; // to look into it would take it from the command
     }
     bool sweep = arguments->command == &cli_sweep;
-    enum campaign_kind kind = arguments->command->takes_scenario || sweep
-                                  ? campaign_kind_of(path)
-                                  : CAMPAIGN_KIND_SCENARIO;
-    const char *what =
-        kind == CAMPAIGN_KIND_OTHER ? results_import_what(path) : NULL;
+    enum experiment_kind kind = arguments->command->takes_scenario || sweep
+                                    ? experiment_kind_of(path)
+                                    : EXPERIMENT_KIND_SCENARIO;
+    const char *what = kind == EXPERIMENT_KIND_OTHER ? import_what(path) : NULL;
 
-    if (kind == CAMPAIGN_KIND_SWEEP && !sweep) {
+    if (kind == EXPERIMENT_KIND_SWEEP && !sweep) {
         complain_kind(path, "a sweep file, not a scenario", "sweep", "");
         return true;
     }
     const char *config = cli_arguments_value(arguments, "config");
 
-    if (config != NULL && campaign_kind_of(config) == CAMPAIGN_KIND_SCENARIO) {
+    if (config != NULL && experiment_kind_of(config) == EXPERIMENT_KIND_SCENARIO) {
         complain_kind(config, "a scenario, not a Flink configuration", "advise", "");
         return true;
     }
-    if (kind == CAMPAIGN_KIND_OTHER && !sweep && what == NULL && path[0] != '\0' &&
-        is_configuration(path, arguments->command == &cli_advise ? "advise --config"
-                                                                 : "lint --config")) {
+    if (kind == EXPERIMENT_KIND_OTHER && !sweep && what == NULL && path[0] != '\0' &&
+        is_configuration(path,
+                         arguments->command == &cli_advise ? "advise --config" : "lint --config")) {
         return true;
     }
     return false;
@@ -200,11 +199,11 @@ static int command_help(const struct cli_command *command)
 }
 
 // The parser quotes the words that it rejects.
-static void mask_addresses(struct results_text *errors, int argc, char **argv)
+static void mask_addresses(struct util_text *errors, int argc, char **argv)
 {
     scenario_mask_urls(errors->data, errors->size);
     for (int i = 0; i < argc && errors->size > 0; i++) {
-        const char *text = results_text_string(errors);
+        const char *text = util_text_string(errors);
         const char *quoted = strstr(text, argv[i]);
 
         if (quoted != NULL && cli_urls_may_hold_secret(argv[i])) {
@@ -217,10 +216,10 @@ static int execute(const struct cli_program *program, const struct cli_command *
                    char **argv)
 {
     struct cli_arguments arguments;
-    struct results_text errors;
+    struct util_text errors;
     int code = CLI_USAGE;
 
-    results_text_init(&errors);
+    util_text_init(&errors);
     if (!cli_arguments_parse(&arguments, command, argc, argv, &errors)) {
         mask_addresses(&errors, argc, argv);
         cli_complain_lines(&errors);
@@ -240,7 +239,7 @@ static int execute(const struct cli_program *program, const struct cli_command *
         }
     }
     cli_arguments_release(&arguments);
-    results_text_release(&errors);
+    util_text_release(&errors);
     return code;
 }
 
@@ -263,7 +262,7 @@ static int dispatch(const struct cli_program *program, int argc, char **argv)
     if (strcmp(argv[1], "-") == 0) {
         return unknown_command(argv[1]);
     }
-    if (command == NULL && campaign_kind_of(argv[1]) != CAMPAIGN_KIND_OTHER) {
+    if (command == NULL && experiment_kind_of(argv[1]) != EXPERIMENT_KIND_OTHER) {
         return execute(program, &cli_run, argc - 1, argv + 1); // recoup my.yaml
     }
     if (command == NULL && is_configuration(argv[1], "lint --config")) {
@@ -275,7 +274,7 @@ static int dispatch(const struct cli_program *program, int argc, char **argv)
 
 int cli_main(int argc, char **argv)
 {
-    struct cli_program program = {argc > 0 ? argv[0] : "recoup", campaign_clock_ns()};
+    struct cli_program program = {argc > 0 ? argv[0] : "recoup", pool_clock_ns()};
     int code;
 
     // Jansson would report a failed allocation as a syntax error, or as a missing member.

@@ -6,8 +6,8 @@
 
 #include <stdint.h>
 
-#include "campaigns/pool/pool.h"
 #include "cli/command.h"
+#include "experiment/pool/pool.h"
 
 #define CLI_DESCRIPTION                                                                            \
     "Recoup simulates JobManager, TaskManager and node failures in Flink batch jobs."
@@ -15,8 +15,8 @@
 int cli_main(int argc, char **argv);
 
 // The texts of --help.
-void cli_help_program(struct results_text *text);
-void cli_help_command(const struct cli_command *command, struct results_text *text);
+void cli_help_program(struct util_text *text);
+void cli_help_command(const struct cli_command *command, struct util_text *text);
 
 // --- exit codes, for `recoup help exit-codes`, the man page and the manual -----------------------
 

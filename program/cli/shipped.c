@@ -13,8 +13,8 @@
 #include <sys/auxv.h>
 #endif
 
-#include "campaigns/scenario_files.h"
 #include "cli/output.h"
+#include "experiment/scenario_files.h"
 #include "util/allocate.h"
 #include "util/copy_folder.h"
 #include "util/json.h"
@@ -112,7 +112,7 @@ bool cli_shipped_folder(char path[CLI_PATH_SIZE])
 }
 
 // "tpcds/q72-defaults" of the whole path.
-static void put_name(struct results_text *name, const char *path, size_t folder)
+static void put_name(struct util_text *name, const char *path, size_t folder)
 {
     size_t size = strlen(path + folder);
 
@@ -120,58 +120,58 @@ static void put_name(struct results_text *name, const char *path, size_t folder)
         folder++;
         size--;
     }
-    results_text_bytes(name, path + folder, size - (size > 5 ? strlen(".yaml") : 0));
+    util_text_bytes(name, path + folder, size - (size > 5 ? strlen(".yaml") : 0));
 }
 
-static void put_scenario(const struct campaign_file *file, size_t folder, struct results_json *json,
-                         struct results_page *page)
+static void put_scenario(const struct experiment_file *file, size_t folder, struct util_json *json,
+                         struct util_page *page)
 {
     const struct scenario_overrides none = {0};
-    struct results_text name;
+    struct util_text name;
     struct scenario scenario;
 
-    results_text_init(&name);
+    util_text_init(&name);
     put_name(&name, file->path, folder);
     (void)scenario_or_exit(scenario_load(&scenario, file->path, &none));
     if (json != NULL) {
-        results_json_object(json);
-        results_json_put_string(json, "name", results_text_string(&name));
-        results_json_put_string(json, "about", scenario.about);
-        results_json_end_object(json);
+        util_json_object(json);
+        util_json_put_string(json, "name", util_text_string(&name));
+        util_json_put_string(json, "about", scenario.about);
+        util_json_end_object(json);
     } else {
-        results_page_color(page, RESULTS_BOLD, results_text_string(&name));
-        results_text_char(page->text, '\n');
-        results_page_wrap(page, "", 4, RESULTS_PLAIN, scenario.about != NULL ? scenario.about : "");
+        util_page_color(page, UTIL_BOLD, util_text_string(&name));
+        util_text_char(page->text, '\n');
+        util_page_wrap(page, "", 4, UTIL_PLAIN, scenario.about != NULL ? scenario.about : "");
     }
     scenario_release(&scenario);
-    results_text_release(&name);
+    util_text_release(&name);
 }
 
 int cli_shipped_list(bool as_json)
 {
     char folder[CLI_PATH_SIZE];
     const char *const paths[] = {folder};
-    struct campaign_files files;
-    struct results_style style;
-    struct results_page page;
-    struct results_text text;
-    struct results_json json;
+    struct experiment_files files;
+    struct util_style style;
+    struct util_page page;
+    struct util_text text;
+    struct util_json json;
     int code;
 
     if (!cli_shipped_folder(folder)) {
         cli_complain("the bundled scenarios are missing from share/recoup; reinstall Recoup");
         return CLI_OUTSIDE;
     }
-    results_text_init(&text);
-    results_json_init(&json, &text);
+    util_text_init(&text);
+    util_json_init(&json, &text);
     cli_style(&style, NULL);
-    results_page_init(&page, &text, &style);
-    code = campaign_files_find(&files, paths, 1) ? CLI_DONE : CLI_OUTSIDE;
+    util_page_init(&page, &text, &style);
+    code = experiment_files_find(&files, paths, 1) ? CLI_DONE : CLI_OUTSIDE;
     if (code != CLI_DONE) {
         cli_complain("%s", files.message);
     }
     if (as_json) {
-        results_json_array(&json);
+        util_json_array(&json);
     }
     for (uint32_t i = 0; code == CLI_DONE && i < files.count; i++) {
         if (!files.list[i].serves) {
@@ -179,12 +179,12 @@ int cli_shipped_list(bool as_json)
         }
     }
     if (as_json) {
-        results_json_end_array(&json);
-        results_text_char(&text, '\n');
+        util_json_end_array(&json);
+        util_text_char(&text, '\n');
     }
     code = code == CLI_DONE ? cli_output_page(&text) : code;
-    campaign_files_release(&files);
-    results_text_release(&text);
+    experiment_files_release(&files);
+    util_text_release(&text);
     return code;
 }
 
@@ -192,14 +192,14 @@ int cli_shipped_list(bool as_json)
 
 static int print_next_step(const char *folder)
 {
-    struct results_text text;
+    struct util_text text;
 
-    results_text_init(&text);
-    results_text_add(&text, "Copied the examples. README.md describes them. Try:\n  cd ");
-    results_shell_file(&text, folder);
-    results_text_add(&text, "\n  recoup run orders.yaml\n  recoup sweep orders-grid.yaml\n");
+    util_text_init(&text);
+    util_text_add(&text, "Copied the examples. README.md describes them. Try:\n  cd ");
+    util_shell_file(&text, folder);
+    util_text_add(&text, "\n  recoup run orders.yaml\n  recoup sweep orders-grid.yaml\n");
     int code = cli_output_page(&text);
-    results_text_release(&text);
+    util_text_release(&text);
     return code;
 }
 

@@ -85,11 +85,11 @@ char *util_strndup(const char *string, size_t size)
 
 char *util_format(const char *format, ...)
 {
-    struct results_text text = {0};
+    struct util_text text = {0};
     va_list arguments;
 
     va_start(arguments, format);
-    results_text_arguments(&text, format, arguments);
+    util_text_arguments(&text, format, arguments);
     va_end(arguments);
     return text.data;
 }

@@ -62,11 +62,11 @@ size_t util_decode(struct util_decoder *decoder, const char *bytes, size_t size,
 }
 
 void util_encode(const struct util_decoder *decoder, const char *text, size_t size,
-                 struct results_text *out)
+                 struct util_text *out)
 {
-    results_text_add(out, decoder->has_mark ? MARK : "");
+    util_text_add(out, decoder->has_mark ? MARK : "");
     for (size_t i = 0; i < size; i++) {
-        results_text_char(out, text[i] == '\n' && decoder->returns_end_lines ? '\r' : text[i]);
+        util_text_char(out, text[i] == '\n' && decoder->returns_end_lines ? '\r' : text[i]);
     }
 }
 

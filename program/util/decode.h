@@ -28,7 +28,7 @@ struct util_decoder { // starts zeroed
 size_t util_decode(struct util_decoder *decoder, const char *bytes, size_t size, char *out);
 // The reverse: appends a whole text with the mark and line ends that `decoder` has found.
 void util_encode(const struct util_decoder *decoder, const char *text, size_t size,
-                 struct results_text *out);
+                 struct util_text *out);
 
 // A zero-terminated copy of a whole text, as util_decode makes it.
 const char *scenario_decode(struct scenario_memory *memory, const char *bytes, size_t size,

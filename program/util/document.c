@@ -12,7 +12,7 @@
 #define LABEL_COLUMNS 9u
 
 void document_add(struct document *document, enum document_kind kind, enum document_length from,
-                  const char *label, struct results_text *text)
+                  const char *label, struct util_text *text)
 {
     if (text->size > 0) {
         UTIL_ARRAY_RESERVE(document->blocks, document->capacity, document->n_blocks + 1);
@@ -21,25 +21,25 @@ void document_add(struct document *document, enum document_kind kind, enum docum
                                     .from = from,
                                     .to = DOCUMENT_VERBOSE,
                                     .label = util_strdup(label != NULL ? label : ""),
-                                    .text = util_strdup(results_text_string(text))};
+                                    .text = util_strdup(util_text_string(text))};
     }
-    results_text_release(text);
+    util_text_release(text);
 }
 
 void document_format(struct document *document, enum document_kind kind, enum document_length from,
                      const char *format, ...)
 {
-    struct results_text text = {0};
+    struct util_text text = {0};
     va_list arguments;
 
     va_start(arguments, format);
-    results_text_arguments(&text, format, arguments);
+    util_text_arguments(&text, format, arguments);
     va_end(arguments);
     document_add(document, kind, from, NULL, &text);
 }
 
 void document_add_colored(struct document *document, enum document_kind kind, const char *label,
-                          enum results_color color, struct results_text *text)
+                          enum util_color color, struct util_text *text)
 {
     const uint32_t index = document->n_blocks;
 
@@ -61,10 +61,10 @@ void document_append(struct document *document, const struct document *other, ui
 {
     for (uint32_t i = first; i < end; i++) {
         const struct document_block *block = &other->blocks[i];
-        struct results_text text = {0};
+        struct util_text text = {0};
         const uint32_t index = document->n_blocks;
 
-        results_text_add(&text, block->text);
+        util_text_add(&text, block->text);
         document_add(document, block->kind, block->from, block->label, &text);
         document_limit(document, index, block->to);
     }
@@ -111,7 +111,7 @@ static void add_row(struct util_table *table, const char *line, bool are_units)
     }
 }
 
-static void print_table(const struct document_block *block, struct results_page *page)
+static void print_table(const struct document_block *block, struct util_page *page)
 {
     struct util_table table;
 
@@ -129,50 +129,50 @@ static void print_table(const struct document_block *block, struct results_page 
 }
 
 static void print_paragraphs(const struct document_block *block, uint32_t indent,
-                             enum results_color color, struct results_page *page)
+                             enum util_color color, struct util_page *page)
 {
     for (const char *line = block->text; *line != '\0';) {
         const size_t size = strcspn(line, "\n");
-        struct results_text words = {0};
+        struct util_text words = {0};
 
-        results_text_bytes(&words, line, size);
-        results_page_paragraph(page, line == block->text ? block->label : "", indent,
-                               block->color != RESULTS_PLAIN ? block->color : color, &words);
+        util_text_bytes(&words, line, size);
+        util_page_paragraph(page, line == block->text ? block->label : "", indent,
+                            block->color != UTIL_PLAIN ? block->color : color, &words);
         line += size + (line[size] == '\n' ? 1 : 0);
     }
 }
 
 static void print_block(const struct document_block *block, uint32_t label_columns,
-                        struct results_page *page)
+                        struct util_page *page)
 {
     switch (block->kind) {
     case DOCUMENT_HEADING:
     case DOCUMENT_ANSWER:
-        print_paragraphs(block, 0, RESULTS_BOLD, page);
+        print_paragraphs(block, 0, UTIL_BOLD, page);
         break;
     case DOCUMENT_TEXT:
     case DOCUMENT_LEAD:
-        print_paragraphs(block, 0, RESULTS_PLAIN, page);
+        print_paragraphs(block, 0, UTIL_PLAIN, page);
         break;
     case DOCUMENT_WARNING:
-        print_paragraphs(block, 0, RESULTS_YELLOW, page);
+        print_paragraphs(block, 0, UTIL_YELLOW, page);
         break;
     case DOCUMENT_NOTE:
-        print_paragraphs(block, label_columns, RESULTS_PLAIN, page);
+        print_paragraphs(block, label_columns, UTIL_PLAIN, page);
         break;
     case DOCUMENT_CODE:
-        results_page_color(page, RESULTS_GREEN, block->text);
+        util_page_color(page, UTIL_GREEN, block->text);
         break;
     case DOCUMENT_COMMAND:
-        results_page_left(page, block->label, block->label[0] != '\0' ? label_columns : 2);
-        results_text_format(page->text, "%s\n", block->text);
+        util_page_left(page, block->label, block->label[0] != '\0' ? label_columns : 2);
+        util_text_format(page->text, "%s\n", block->text);
         break;
     case DOCUMENT_TABLE:
         print_table(block, page);
         break;
     case DOCUMENT_VERBATIM:
     case DOCUMENT_KINDS:
-        results_text_add(page->text, block->text);
+        util_text_add(page->text, block->text);
         break;
     }
 }
@@ -186,7 +186,7 @@ static bool follows_closely(enum document_kind previous, enum document_kind next
 
 // Returns the number of lines.
 static uint32_t print_length(const struct document *document, enum document_length length,
-                             struct results_page *page)
+                             struct util_page *page)
 {
     const size_t start = page->text->size;
     enum document_kind previous = DOCUMENT_LEAD;
@@ -196,7 +196,7 @@ static uint32_t print_length(const struct document *document, enum document_leng
         const struct document_block *block = &document->blocks[i];
 
         if (document_shows(block, length)) {
-            results_text_add(page->text, follows_closely(previous, block->kind) ? "" : "\n");
+            util_text_add(page->text, follows_closely(previous, block->kind) ? "" : "\n");
             print_block(
                 block, document->label_columns > 0 ? document->label_columns : LABEL_COLUMNS, page);
             previous = block->kind;
@@ -208,7 +208,7 @@ static uint32_t print_length(const struct document *document, enum document_leng
     return lines;
 }
 
-void document_print(const struct document *document, uint32_t lines_max, struct results_page *page)
+void document_print(const struct document *document, uint32_t lines_max, struct util_page *page)
 {
     const size_t start = page->text->size;
 
@@ -222,12 +222,12 @@ void document_print(const struct document *document, uint32_t lines_max, struct 
     }
 }
 
-void document_finish(struct document *document, const struct results_style *style,
-                     struct results_text *text)
+void document_finish(struct document *document, const struct util_style *style,
+                     struct util_text *text)
 {
-    struct results_page page;
+    struct util_page page;
 
-    results_page_init(&page, text, style);
+    util_page_init(&page, text, style);
     document_print(document, UINT32_MAX, &page);
     document_release(document);
 }

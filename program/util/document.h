@@ -44,7 +44,7 @@ struct document_block {
     enum document_kind kind;
     enum document_length from, to; // the lengths that have it
     char *label, *text;
-    enum results_color color; // on a terminal, in place of that of its kind; it is not stored
+    enum util_color color; // on a terminal, in place of that of its kind; it is not stored
 };
 
 struct document { // starts zeroed
@@ -56,13 +56,13 @@ struct document { // starts zeroed
 // Appends a block that every length from `from` on has, and releases `text`. An empty text adds
 // nothing. `label` may be NULL.
 void document_add(struct document *document, enum document_kind kind, enum document_length from,
-                  const char *label, struct results_text *text);
+                  const char *label, struct util_text *text);
 // The same for a text that is formatted as by printf, without a label.
 void document_format(struct document *document, enum document_kind kind, enum document_length from,
                      const char *format, ...) __attribute__((format(printf, 4, 5)));
 // The same as document_add for a block that all lengths have, in a colour.
 void document_add_colored(struct document *document, enum document_kind kind, const char *label,
-                          enum results_color color, struct results_text *text);
+                          enum util_color color, struct util_text *text);
 // Limits the blocks from the index `first` on to the lengths up to `to`.
 void document_limit(struct document *document, uint32_t first, enum document_length to);
 // Appends copies of the blocks of another document, from the index `first` up to `end`.
@@ -73,16 +73,16 @@ bool document_shows(const struct document_block *block, enum document_length len
 // The name under which a kind is stored.
 const char *document_kind_name(enum document_kind kind);
 // Prints all of a document on a verbose page, and otherwise the greatest length that fits.
-void document_print(const struct document *document, uint32_t lines_max, struct results_page *page);
+void document_print(const struct document *document, uint32_t lines_max, struct util_page *page);
 // Appends a document as for a terminal, without a limit on its lines, and releases it.
-void document_finish(struct document *document, const struct results_style *style,
-                     struct results_text *text);
+void document_finish(struct document *document, const struct util_style *style,
+                     struct util_text *text);
 // Appends a block as HTML or Markdown, with its text escaped.
 void document_markup_block(const struct document_block *block, enum document_markup markup,
-                           struct results_text *text);
+                           struct util_text *text);
 // Appends all blocks of a document's greatest length in that way, and releases it.
 void document_finish_markup(struct document *document, enum document_markup markup,
-                            struct results_text *text);
+                            struct util_text *text);
 // Frees the blocks. Accepts a zeroed document.
 void document_release(struct document *document);
 

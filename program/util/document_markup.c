@@ -8,22 +8,22 @@
 
 struct writer {
     enum document_markup markup;
-    struct results_text *text;
+    struct util_text *text;
 };
 
 static void add(const struct writer *w, const char *html, const char *markdown)
 {
-    results_text_add(w->text, w->markup == DOCUMENT_HTML ? html : markdown);
+    util_text_add(w->text, w->markup == DOCUMENT_HTML ? html : markdown);
 }
 
 static void add_escaped(const struct writer *w, const char *words, size_t size)
 {
-    struct results_text part = {0};
+    struct util_text part = {0};
 
-    results_text_bytes(&part, words, size);
-    (w->markup == DOCUMENT_HTML ? results_markup
-                                : results_markup_markdown)(w->text, results_text_string(&part));
-    results_text_release(&part);
+    util_text_bytes(&part, words, size);
+    (w->markup == DOCUMENT_HTML ? util_markup : util_markup_markdown)(w->text,
+                                                                      util_text_string(&part));
+    util_text_release(&part);
 }
 
 // The fence of Markdown is longer than any run of backticks in the code.
@@ -32,24 +32,24 @@ static void add_code(const struct writer *w, const char *code, bool is_copied)
     size_t fence = 3;
 
     if (w->markup == DOCUMENT_HTML) {
-        results_text_add(w->text, is_copied ? "<pre class=\"paste\">" : "<pre>");
+        util_text_add(w->text, is_copied ? "<pre class=\"paste\">" : "<pre>");
         for (const char *line = code; *line != '\0';) {
             const size_t size = strcspn(line, "\n");
 
             add_escaped(w, line, size);
             line += size + (line[size] == '\n' ? 1 : 0);
-            results_text_add(w->text, *line != '\0' ? "\n" : "");
+            util_text_add(w->text, *line != '\0' ? "\n" : "");
         }
-        results_text_add(w->text, "</pre>\n");
+        util_text_add(w->text, "</pre>\n");
         return;
     }
     for (const char *at = strchr(code, '`'); at != NULL; at = strchr(at + strspn(at, "`"), '`')) {
         fence = strspn(at, "`") >= fence ? strspn(at, "`") + 1 : fence;
     }
-    results_text_repeat(w->text, "`", fence);
-    results_text_format(w->text, "\n%s%s", code, code[strlen(code) - 1] == '\n' ? "" : "\n");
-    results_text_repeat(w->text, "`", fence);
-    results_text_add(w->text, "\n\n");
+    util_text_repeat(w->text, "`", fence);
+    util_text_format(w->text, "\n%s%s", code, code[strlen(code) - 1] == '\n' ? "" : "\n");
+    util_text_repeat(w->text, "`", fence);
+    util_text_add(w->text, "\n\n");
 }
 
 static void add_cell(const struct writer *w, const char *cell, size_t size, bool is_heading,
@@ -60,10 +60,10 @@ static void add_cell(const struct writer *w, const char *cell, size_t size, bool
     const size_t indent = strspn(cell, " " DOCUMENT_STRONG);
 
     if (w->markup == DOCUMENT_HTML) {
-        results_text_format(w->text, "<%s%s>", is_heading ? "th scope=\"col\"" : "td",
-                            alignment == 'r' ? " class=\"number\""
-                            : cell[0] == ' ' ? " class=\"value\""
-                                             : "");
+        util_text_format(w->text, "<%s%s>", is_heading ? "th scope=\"col\"" : "td",
+                         alignment == 'r' ? " class=\"number\""
+                         : cell[0] == ' ' ? " class=\"value\""
+                                          : "");
     }
     add(w, "", " ");
     add(w, is_strong ? "<b>" : "", is_strong ? "**" : "");
@@ -102,7 +102,7 @@ static void add_table(const struct writer *w, const struct document_block *table
 }
 
 void document_markup_block(const struct document_block *block, enum document_markup markup,
-                           struct results_text *text)
+                           struct util_text *text)
 {
     const struct writer *w = &(struct writer){markup, text};
 
@@ -115,7 +115,7 @@ void document_markup_block(const struct document_block *block, enum document_mar
         return;
     }
     if (w->markup == DOCUMENT_HTML) {
-        results_text_format(w->text, "<p class=\"%s\">", document_kind_name(block->kind));
+        util_text_format(w->text, "<p class=\"%s\">", document_kind_name(block->kind));
     }
     add(w, "", block->kind == DOCUMENT_HEADING ? "#### " : "");
     if (block->kind == DOCUMENT_NOTE) {
@@ -128,7 +128,7 @@ void document_markup_block(const struct document_block *block, enum document_mar
 }
 
 void document_finish_markup(struct document *document, enum document_markup markup,
-                            struct results_text *text)
+                            struct util_text *text)
 {
     for (uint32_t i = 0; i < document->n_blocks; i++) {
         if (document_shows(&document->blocks[i], DOCUMENT_VERBOSE)) {

@@ -41,7 +41,7 @@ static bool is_zero(const char *number)
     return number[strspn(number, "-0.")] == '\0';
 }
 
-struct util_estimate util_estimate(const struct results_style *style, struct util_unit unit,
+struct util_estimate util_estimate(const struct util_style *style, struct util_unit unit,
                                    double mean, double margin)
 {
     struct util_estimate estimate = {"-"};
@@ -70,7 +70,7 @@ struct util_estimate util_estimate(const struct results_style *style, struct uti
     return estimate;
 }
 
-struct util_estimate util_estimate_in(const struct results_style *style, struct util_unit unit,
+struct util_estimate util_estimate_in(const struct util_style *style, struct util_unit unit,
                                       double mean, double margin)
 {
     struct util_estimate estimate = util_estimate(style, unit, mean, margin);

@@ -26,10 +26,10 @@ struct util_estimate {
 // mean ends at the margin's first significant digit, but has two or three such digits, and at most
 // three decimals. The margin ends at the same place; a smaller one, or NAN, is omitted. A mean of
 // NAN gives "-". `style` is used only for a margin.
-struct util_estimate util_estimate(const struct results_style *style, struct util_unit unit,
+struct util_estimate util_estimate(const struct util_style *style, struct util_unit unit,
                                    double mean, double margin);
 // The same, followed by the name of the unit: "17 ± 5 min".
-struct util_estimate util_estimate_in(const struct results_style *style, struct util_unit unit,
+struct util_estimate util_estimate_in(const struct util_style *style, struct util_unit unit,
                                       double mean, double margin);
 
 #endif

@@ -19,7 +19,7 @@ static const char *value_end(const char *value)
     return value + strlen(value);
 }
 
-const char *results_label_value(const char *label, const char *name, size_t *size)
+const char *util_label_value(const char *label, const char *name, size_t *size)
 {
     size_t length = strlen(name);
 
@@ -39,7 +39,7 @@ const char *results_label_value(const char *label, const char *name, size_t *siz
     return label;
 }
 
-const char *results_label_of_command(const char *command)
+const char *util_label_of_command(const char *command)
 {
     static const char run[] = "run ";
 

@@ -9,10 +9,10 @@
 
 // Where the value of the axis `name` stands in `label`, and its size in bytes. NULL where the label
 // does not tell it in full; `*size` is as it was then.
-const char *results_label_value(const char *label, const char *name, size_t *size);
+const char *util_label_value(const char *label, const char *name, size_t *size);
 
 // The label of a point that has none, by the command that makes its runs: its file,
 // "jobs/etl.yaml"; "" where the command is not known.
-const char *results_label_of_command(const char *command);
+const char *util_label_of_command(const char *command);
 
 #endif

@@ -42,34 +42,34 @@ static const char *reference(char c)
 }
 
 // One character; returns how many bytes of the source it took.
-static size_t markup_character(struct results_text *text, const char *s)
+static size_t markup_character(struct util_text *text, const char *s)
 {
     const unsigned char *bytes = (const unsigned char *)s;
     size_t size = util_utf8_size(bytes);
     const char *instead = reference(s[0]);
 
     if (instead != NULL) {
-        results_text_add(text, instead);
+        util_text_add(text, instead);
     } else if (size == 0 || is_control(bytes, size)) {
-        results_text_add(text, REPLACEMENT);
+        util_text_add(text, REPLACEMENT);
     } else {
-        results_text_bytes(text, s, size);
+        util_text_bytes(text, s, size);
     }
     return size == 0 ? 1 : size;
 }
 
-void results_markup(struct results_text *text, const char *string)
+void util_markup(struct util_text *text, const char *string)
 {
     while (*string != '\0') {
         string += markup_character(text, string);
     }
 }
 
-void results_markup_lines(struct results_text *text, const char *string)
+void util_markup_lines(struct util_text *text, const char *string)
 {
     while (*string != '\0') {
         if (*string == '\n') {
-            results_text_add(text, "&#10;");
+            util_text_add(text, "&#10;");
             string++;
         } else {
             string += markup_character(text, string);
@@ -90,19 +90,19 @@ static uint32_t characters(const char *string)
     return n;
 }
 
-void results_markup_cut(struct results_text *text, const char *string, uint32_t columns)
+void util_markup_cut(struct util_text *text, const char *string, uint32_t columns)
 {
     if (characters(string) <= columns) {
-        results_markup(text, string);
+        util_markup(text, string);
         return;
     }
     for (uint32_t i = 0; i + 1 < columns; i++) {
         string += markup_character(text, string);
     }
-    results_text_add(text, ELLIPSIS);
+    util_text_add(text, ELLIPSIS);
 }
 
-void results_markup_coordinate(struct results_text *text, double value)
+void util_markup_coordinate(struct util_text *text, double value)
 {
     char digits[32];
     size_t size;
@@ -113,48 +113,48 @@ void results_markup_coordinate(struct results_text *text, double value)
     if (size > 2 && digits[size - 1] == '0') {
         digits[size - 2] = '\0';
     }
-    results_text_add(text, strcmp(digits, "-0") == 0 ? "0" : digits);
+    util_text_add(text, strcmp(digits, "-0") == 0 ? "0" : digits);
 }
 
-void results_markup_markdown(struct results_text *text, const char *string)
+void util_markup_markdown(struct util_text *text, const char *string)
 {
     while (*string != '\0') {
         size_t size = util_utf8_size((const unsigned char *)string);
 
         if (strchr("#@", *string) != NULL) {
             // A zero-width blank, so that a number or name does not turn into somebody's link.
-            results_text_format(text, "%c&#8203;", *string);
+            util_text_format(text, "%c&#8203;", *string);
         } else if (strchr("<>&", *string) != NULL) {
-            results_text_add(text, reference(*string));
+            util_text_add(text, reference(*string));
         } else if (strchr("\\`*_{}[]|~!$", *string) != NULL) {
-            results_text_char(text, '\\');
-            results_text_char(text, *string);
+            util_text_char(text, '\\');
+            util_text_char(text, *string);
         } else if (size == 0 || is_control((const unsigned char *)string, size)) {
-            results_text_add(text, *string == '\n' ? " " : REPLACEMENT);
+            util_text_add(text, *string == '\n' ? " " : REPLACEMENT);
         } else {
-            results_text_bytes(text, string, size);
+            util_text_bytes(text, string, size);
         }
         string += size == 0 ? 1 : size;
     }
 }
 
-void results_markup_annotation(struct results_text *text, const char *string, bool is_property)
+void util_markup_annotation(struct util_text *text, const char *string, bool is_property)
 {
     for (; *string != '\0'; string++) {
         if (strchr(is_property ? "%\r\n:," : "%\r\n", *string) != NULL) {
-            results_text_format(text, "%%%02X", (unsigned)(unsigned char)*string);
+            util_text_format(text, "%%%02X", (unsigned)(unsigned char)*string);
         } else {
-            results_text_char(text, *string);
+            util_text_char(text, *string);
         }
     }
 }
 
-void results_markup_hidden_annotations(struct results_text *text, uint32_t count, const char *kind)
+void util_markup_hidden_annotations(struct util_text *text, uint32_t count, const char *kind)
 {
     const unsigned shown = 10; // of each kind in one step
 
     if (count > shown) {
-        results_text_format(
+        util_text_format(
             text, "GitHub annotates only %u of these %u %ss; the other %u are only in this log.\n",
             shown, (unsigned)count, kind, (unsigned)count - shown);
     }

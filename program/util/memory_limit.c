@@ -36,7 +36,7 @@ static uint64_t group_bytes(void)
     return bytes;
 }
 
-uint64_t results_memory_share(uint32_t workers)
+uint64_t util_memory_share(uint32_t workers)
 {
     uint64_t bytes = machine_bytes();
     uint64_t group = group_bytes();

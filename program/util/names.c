@@ -53,7 +53,7 @@ char *util_folder_of(const char *path)
 }
 
 // Appends the way from one directory to another, with a final slash unless it is empty.
-static void put_relative(const char *from, const char *to, struct results_text *path)
+static void put_relative(const char *from, const char *to, struct util_text *path)
 {
     for (;;) {
         from += strspn(from, "/");
@@ -66,15 +66,15 @@ static void put_relative(const char *from, const char *to, struct results_text *
         to += size;
     }
     for (; *from != '\0'; from += strspn(from, "/")) {
-        results_text_add(path, "../");
+        util_text_add(path, "../");
         from += strcspn(from, "/");
     }
-    results_text_format(path, "%s%s", to, *to != '\0' ? "/" : "");
+    util_text_format(path, "%s%s", to, *to != '\0' ? "/" : "");
 }
 
 char *util_relative_path(const char *folder, const char *path)
 {
-    struct results_text way = {0};
+    struct util_text way = {0};
     char *directory = util_folder_of(path);
     char *to = realpath(directory, NULL);
     char *from = to != NULL ? realpath(folder, NULL) : NULL;
@@ -82,9 +82,9 @@ char *util_relative_path(const char *folder, const char *path)
 
     if (from != NULL) {
         put_relative(from, to, &way);
-        relative = util_format("%s%s", results_text_string(&way), util_base_name(path));
+        relative = util_format("%s%s", util_text_string(&way), util_base_name(path));
     }
-    results_text_release(&way);
+    util_text_release(&way);
     free(from);
     free(to);
     free(directory);

@@ -8,28 +8,27 @@
 
 #include "util/text.h"
 
-enum results_output {
-    RESULTS_OUTPUT_TRACE, // of run and explain
-    RESULTS_OUTPUT_TRAIL,
-    RESULTS_OUTPUT_JUNIT,
-    RESULTS_OUTPUT_CHECK_SUMMARY,
-    RESULTS_OUTPUT_HTML, // of report
-    RESULTS_OUTPUT_PLAY,
-    RESULTS_OUTPUT_MARKDOWN,
-    RESULTS_OUTPUT_SVG,
-    RESULTS_OUTPUT_CSV,
-    RESULTS_OUTPUT_JSON,
-    RESULTS_OUTPUT_DATABASE // written into; whose database it is says results/database
+enum util_output {
+    UTIL_OUTPUT_TRACE, // of run and explain
+    UTIL_OUTPUT_TRAIL,
+    UTIL_OUTPUT_JUNIT,
+    UTIL_OUTPUT_CHECK_SUMMARY,
+    UTIL_OUTPUT_HTML, // of report
+    UTIL_OUTPUT_PLAY,
+    UTIL_OUTPUT_MARKDOWN,
+    UTIL_OUTPUT_SVG,
+    UTIL_OUTPUT_CSV,
+    UTIL_OUTPUT_JSON,
+    UTIL_OUTPUT_DATABASE // written into; whose database it is says results/database
 };
 
 // True when an output of this kind may be written to `path`. Else `message` gets one line without a
 // line feed: what stands there, and what to do. To be asked before anything runs.
-bool results_output_allowed(const char *path, enum results_output kind,
-                            struct results_text *message);
+bool util_output_allowed(const char *path, enum util_output kind, struct util_text *message);
 // Whether `path` is a regular file with an output of this kind. A pipe is not read.
-bool results_output_is(const char *path, enum results_output kind);
+bool util_output_is(const char *path, enum util_output kind);
 // Appends ".html" to the default name of a page of this kind, HTML or PLAY. If a page of the other
 // kind has that name, appends "-report.html" or "-play.html" instead.
-void results_output_name_page(struct results_text *name, enum results_output kind);
+void util_output_name_page(struct util_text *name, enum util_output kind);
 
 #endif

@@ -5,58 +5,57 @@
 
 #define PAGE_BAR_MAX 80u
 
-void results_page_init(struct results_page *page, struct results_text *text,
-                       const struct results_style *style)
+void util_page_init(struct util_page *page, struct util_text *text, const struct util_style *style)
 {
     page->text = text;
     page->style = *style;
-    if (page->style.width < RESULTS_PAGE_WIDTH_MIN) {
-        page->style.width = RESULTS_PAGE_WIDTH_MIN;
+    if (page->style.width < UTIL_PAGE_WIDTH_MIN) {
+        page->style.width = UTIL_PAGE_WIDTH_MIN;
     }
-    if (page->style.width > RESULTS_PAGE_WIDTH_MAX) {
-        page->style.width = RESULTS_PAGE_WIDTH_MAX;
+    if (page->style.width > UTIL_PAGE_WIDTH_MAX) {
+        page->style.width = UTIL_PAGE_WIDTH_MAX;
     }
 }
 
-static const char *color_code(enum results_color color)
+static const char *color_code(enum util_color color)
 {
     switch (color) {
-    case RESULTS_PLAIN:
+    case UTIL_PLAIN:
         return "";
-    case RESULTS_BOLD:
+    case UTIL_BOLD:
         return "\033[1m";
-    case RESULTS_DIM:
+    case UTIL_DIM:
         return "\033[2m";
-    case RESULTS_RED:
+    case UTIL_RED:
         return "\033[31m";
-    case RESULTS_GREEN:
+    case UTIL_GREEN:
         return "\033[32m";
-    case RESULTS_YELLOW:
+    case UTIL_YELLOW:
         return "\033[33m";
-    case RESULTS_CYAN:
+    case UTIL_CYAN:
         return "\033[36m";
     }
     return "";
 }
 
-static void color_start(struct results_page *page, enum results_color color)
+static void color_start(struct util_page *page, enum util_color color)
 {
-    if (page->style.color && color != RESULTS_PLAIN) {
-        results_text_add(page->text, color_code(color));
+    if (page->style.color && color != UTIL_PLAIN) {
+        util_text_add(page->text, color_code(color));
     }
 }
 
-static void color_end(struct results_page *page, enum results_color color)
+static void color_end(struct util_page *page, enum util_color color)
 {
-    if (page->style.color && color != RESULTS_PLAIN) {
-        results_text_add(page->text, "\033[0m");
+    if (page->style.color && color != UTIL_PLAIN) {
+        util_text_add(page->text, "\033[0m");
     }
 }
 
-void results_page_color(struct results_page *page, enum results_color color, const char *text)
+void util_page_color(struct util_page *page, enum util_color color, const char *text)
 {
     color_start(page, color);
-    results_text_add(page->text, text);
+    util_text_add(page->text, text);
     color_end(page, color);
 }
 
@@ -70,7 +69,7 @@ static uint32_t columns_of_bytes(const char *text, size_t size)
     return columns;
 }
 
-uint32_t results_columns_of(const char *text)
+uint32_t util_columns_of(const char *text)
 {
     return columns_of_bytes(text, strlen(text));
 }
@@ -115,13 +114,13 @@ static size_t unbroken(const char *words)
     return size;
 }
 
-void results_page_wrap(struct results_page *page, const char *label, uint32_t indent,
-                       enum results_color color, const char *words)
+void util_page_wrap(struct util_page *page, const char *label, uint32_t indent,
+                    enum util_color color, const char *words)
 {
     uint32_t column = indent;
     bool first = true;
 
-    results_page_left(page, label, indent);
+    util_page_left(page, label, indent);
     color_start(page, color);
     while (*words != '\0') {
         size_t size = unbroken(words);
@@ -129,40 +128,40 @@ void results_page_wrap(struct results_page *page, const char *label, uint32_t in
 
         if (!first && column + 1 + columns > page->style.width) {
             color_end(page, color);
-            results_text_char(page->text, '\n');
-            results_text_repeat(page->text, " ", indent);
+            util_text_char(page->text, '\n');
+            util_text_repeat(page->text, " ", indent);
             color_start(page, color);
             column = indent;
         } else if (!first) {
-            results_text_char(page->text, ' ');
+            util_text_char(page->text, ' ');
             column++;
         }
-        results_text_bytes(page->text, words, size);
+        util_text_bytes(page->text, words, size);
         column += columns;
         first = false;
         words += size + (words[size] == ' ' ? 1 : 0);
     }
     color_end(page, color);
-    results_text_char(page->text, '\n');
+    util_text_char(page->text, '\n');
 }
 
-void results_page_lines(struct results_page *page, const char *lines)
+void util_page_lines(struct util_page *page, const char *lines)
 {
-    struct results_text line;
+    struct util_text line;
 
-    results_text_init(&line);
+    util_text_init(&line);
     while (*lines != '\0') {
         size_t size = strcspn(lines, "\n");
         size_t blanks = strspn(lines, " ");
         // A line that is all indentation has no word to stand under.
         uint32_t indent = blanks < size && blanks < page->style.width / 2 ? (uint32_t)blanks : 0;
 
-        results_text_clear(&line);
-        results_text_bytes(&line, lines + indent, size - indent);
-        results_page_wrap(page, "", indent, RESULTS_PLAIN, results_text_string(&line));
+        util_text_clear(&line);
+        util_text_bytes(&line, lines + indent, size - indent);
+        util_page_wrap(page, "", indent, UTIL_PLAIN, util_text_string(&line));
         lines += size + (lines[size] == '\n' ? 1 : 0);
     }
-    results_text_release(&line);
+    util_text_release(&line);
 }
 
 // Bytes of the first `columns` code points.
@@ -179,30 +178,30 @@ static size_t bytes_of_columns(const char *text, uint32_t columns)
     return i;
 }
 
-void results_page_left(struct results_page *page, const char *text, uint32_t columns)
+void util_page_left(struct util_page *page, const char *text, uint32_t columns)
 {
-    uint32_t has = results_columns_of(text);
+    uint32_t has = util_columns_of(text);
 
     if (has <= columns) {
-        results_text_add(page->text, text);
-        results_text_repeat(page->text, " ", columns - has);
+        util_text_add(page->text, text);
+        util_text_repeat(page->text, " ", columns - has);
     } else if (columns > 0) {
-        results_text_bytes(page->text, text, bytes_of_columns(text, columns - 1));
-        results_text_add(page->text, page->style.utf8 ? "\xe2\x80\xa6" : "~");
+        util_text_bytes(page->text, text, bytes_of_columns(text, columns - 1));
+        util_text_add(page->text, page->style.utf8 ? "\xe2\x80\xa6" : "~");
     }
 }
 
-void results_page_right(struct results_page *page, const char *text, uint32_t columns)
+void util_page_right(struct util_page *page, const char *text, uint32_t columns)
 {
-    uint32_t has = results_columns_of(text);
+    uint32_t has = util_columns_of(text);
     size_t size = page->text->size;
 
     if (has < columns) {
-        results_text_repeat(page->text, " ", columns - has);
+        util_text_repeat(page->text, " ", columns - has);
     } else if (size > 0 && strchr(" \n", page->text->data[size - 1]) == NULL) {
-        results_text_char(page->text, ' '); // two figures must not read as one
+        util_text_char(page->text, ' '); // two figures must not read as one
     }
-    results_text_add(page->text, text);
+    util_text_add(page->text, text);
 }
 
 // value / largest in units of 1 / steps, rounded, at least 1 for a value above 0.
@@ -222,8 +221,8 @@ static uint32_t bar_steps(uint64_t value, uint64_t largest, uint32_t steps)
     return filled == 0 ? 1 : filled > steps ? steps : (uint32_t)filled;
 }
 
-void results_page_bar(struct results_page *page, uint64_t value, uint64_t largest, uint32_t columns,
-                      enum results_color color)
+void util_page_bar(struct util_page *page, uint64_t value, uint64_t largest, uint32_t columns,
+                   enum util_color color)
 {
     // Left eighths of a block, U+258F (one eighth) to U+2588 (full).
     static const char *const eighths[] = {"",
@@ -243,26 +242,26 @@ void results_page_bar(struct results_page *page, uint64_t value, uint64_t larges
 
     if (steps > 0) {
         color_start(page, color);
-        results_text_repeat(page->text, page->style.utf8 ? eighths[8] : "#", full);
-        results_text_add(page->text, eighths[part]);
+        util_text_repeat(page->text, page->style.utf8 ? eighths[8] : "#", full);
+        util_text_add(page->text, eighths[part]);
         color_end(page, color);
     }
-    results_text_repeat(page->text, " ", columns - full - (part > 0 ? 1 : 0));
+    util_text_repeat(page->text, " ", columns - full - (part > 0 ? 1 : 0));
 }
 
-void results_page_line(struct results_page *page)
+void util_page_line(struct util_page *page)
 {
-    struct results_text *text = page->text;
+    struct util_text *text = page->text;
 
     while (text->size > 0 && text->data[text->size - 1] == ' ') {
         text->size--;
     }
-    results_text_char(text, '\n');
+    util_text_char(text, '\n');
 }
 
-void results_page_paragraph(struct results_page *page, const char *label, uint32_t indent,
-                            enum results_color color, struct results_text *words)
+void util_page_paragraph(struct util_page *page, const char *label, uint32_t indent,
+                         enum util_color color, struct util_text *words)
 {
-    results_page_wrap(page, label, indent, color, results_text_string(words));
-    results_text_release(words);
+    util_page_wrap(page, label, indent, color, util_text_string(words));
+    util_text_release(words);
 }

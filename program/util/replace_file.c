@@ -122,11 +122,11 @@ int util_staged_open(struct util_staged_file *staged, const char *path, uint64_t
 }
 
 int util_staged_write(struct util_staged_file *staged, const char *path,
-                      const struct results_text *text, uint64_t unique)
+                      const struct util_text *text, uint64_t unique)
 {
     int error = util_staged_open(staged, path, unique);
 
-    error = error == 0 ? results_text_write(text, staged->fd) : error;
+    error = error == 0 ? util_text_write(text, staged->fd) : error;
     return error == 0 && staged->temporary != NULL && fsync(staged->fd) != 0 ? errno : error;
 }
 
@@ -167,7 +167,7 @@ int util_temporary_open(const char *folder, const char *stem, uint64_t unique, c
     return mkstemps(*path, length);
 }
 
-int results_replace_file(const char *path, const struct results_text *text, uint64_t unique)
+int util_replace_file(const char *path, const struct util_text *text, uint64_t unique)
 {
     struct util_staged_file staged;
     int error = util_staged_write(&staged, path, text, unique);

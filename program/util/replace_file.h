@@ -14,7 +14,7 @@
 // Returns 0 or an errno value; then what was there before is untouched. `unique` makes the
 // temporary name one's own (a process id). A path that is no regular file (a pipe, a device) is
 // written directly. Temporary files of this path whose process has ended are removed.
-int results_replace_file(const char *path, const struct results_text *text, uint64_t unique);
+int util_replace_file(const char *path, const struct util_text *text, uint64_t unique);
 
 // The same in steps, for a long output or for files that should be replaced together. The file
 // stays open until the end, so that util_fatal finds and deletes it.
@@ -29,7 +29,7 @@ struct util_staged_file {
 int util_staged_open(struct util_staged_file *staged, const char *path, uint64_t unique);
 // The same, and writes the text durably.
 int util_staged_write(struct util_staged_file *staged, const char *path,
-                      const struct results_text *text, uint64_t unique);
+                      const struct util_text *text, uint64_t unique);
 // Closes it and renames it to the target. Returns 0 or an errno value.
 int util_staged_commit(struct util_staged_file *staged);
 // Deletes the temporary file unless it was committed. Accepts a zeroed one.

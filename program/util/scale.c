@@ -18,30 +18,30 @@ static const double duration_steps[] = {
     180e12, 360e12, 720e12, 1800e12, 8640e12, 8640e13, 8640e14};
 
 // The smallest round step that is at least `least`.
-static double round_step(enum results_quantity quantity, double least)
+static double round_step(enum model_quantity quantity, double least)
 {
     double step = 1;
 
-    if (quantity == RESULTS_QUANTITY_SLOT_TIME) {
+    if (quantity == MODEL_QUANTITY_SLOT_TIME) {
         double hour = (double)NS_PER_HOUR;
 
-        return round_step(RESULTS_QUANTITY_PLAIN, least / hour) * hour;
+        return round_step(MODEL_QUANTITY_PLAIN, least / hour) * hour;
     }
-    if (quantity == RESULTS_QUANTITY_DURATION) {
+    if (quantity == MODEL_QUANTITY_DURATION) {
         for (size_t i = 0; i < sizeof(duration_steps) / sizeof(duration_steps[0]); i++) {
             if (duration_steps[i] >= least) {
                 return duration_steps[i];
             }
         }
     }
-    if (quantity == RESULTS_QUANTITY_SIZE && least > 512) {
+    if (quantity == MODEL_QUANTITY_SIZE && least > 512) {
         double unit = pow(1024, floor(log2(least) / 10));
-        double share = round_step(RESULTS_QUANTITY_COUNT, least / unit);
+        double share = round_step(MODEL_QUANTITY_COUNT, least / unit);
 
         return share >= 1000 ? unit * 1024 : share * unit;
     }
     step = pow(10, floor(log10(least)));
-    if ((quantity == RESULTS_QUANTITY_COUNT || quantity == RESULTS_QUANTITY_SIZE) && step < 1) {
+    if ((quantity == MODEL_QUANTITY_COUNT || quantity == MODEL_QUANTITY_SIZE) && step < 1) {
         return 1;
     }
     return step >= least       ? step
@@ -52,23 +52,23 @@ static double round_step(enum results_quantity quantity, double least)
 
 // Sizes are shown in units of 1,024, so their steps are round in the unit of the largest. If ticks
 // fall below that unit, only a power of two is round in both: 0.6 MiB would be shown as 614 KiB.
-static double linear_step(const struct results_scale *scale, uint32_t wanted)
+static double linear_step(const struct util_scale *scale, uint32_t wanted)
 {
     double least = (scale->high - scale->low) / wanted;
     double largest = fmax(fabs(scale->low), fabs(scale->high));
 
-    if (scale->quantity == RESULTS_QUANTITY_SIZE && largest + least >= 1024) {
+    if (scale->quantity == MODEL_QUANTITY_SIZE && largest + least >= 1024) {
         double unit = pow(1024, floor(log2(largest + least) / 10)); // the last tick is beyond it
 
         if (least < unit && scale->low < unit && scale->high > -unit) {
             return fmax(1, exp2(ceil(log2(least))));
         }
-        return unit * round_step(RESULTS_QUANTITY_PLAIN, least / unit);
+        return unit * round_step(MODEL_QUANTITY_PLAIN, least / unit);
     }
     return round_step(scale->quantity, least);
 }
 
-static void linear(struct results_scale *scale, uint32_t wanted)
+static void linear(struct util_scale *scale, uint32_t wanted)
 {
     double step = linear_step(scale, wanted);
     double first = floor(scale->low / step + 1e-9);
@@ -76,13 +76,13 @@ static void linear(struct results_scale *scale, uint32_t wanted)
 
     scale->low = first * step;
     scale->high = last * step;
-    for (double k = first; k <= last && scale->n_ticks < RESULTS_SCALE_TICKS_MAX; k += 1) {
+    for (double k = first; k <= last && scale->n_ticks < UTIL_SCALE_TICKS_MAX; k += 1) {
         scale->ticks[scale->n_ticks++] = k * step;
     }
 }
 
 // Round values of a logarithmic scale: every `keep`-th of the steps 1, 2, 5 (durations: their own).
-static uint32_t log_ticks(struct results_scale *scale, uint32_t keep, uint32_t limit)
+static uint32_t log_ticks(struct util_scale *scale, uint32_t keep, uint32_t limit)
 {
     double value = round_step(scale->quantity, scale->low);
     uint32_t n = 0;
@@ -99,7 +99,7 @@ static uint32_t log_ticks(struct results_scale *scale, uint32_t keep, uint32_t l
     return n;
 }
 
-static void logarithmic(struct results_scale *scale, uint32_t wanted)
+static void logarithmic(struct util_scale *scale, uint32_t wanted)
 {
     uint32_t keep = 1;
 
@@ -107,20 +107,20 @@ static void logarithmic(struct results_scale *scale, uint32_t wanted)
     while (keep < STEPS_MAX && log_ticks(scale, keep, 0) > wanted) {
         keep++;
     }
-    scale->n_ticks = log_ticks(scale, keep, RESULTS_SCALE_TICKS_MAX);
-    SIM_ASSERT(scale->n_ticks <= RESULTS_SCALE_TICKS_MAX);
+    scale->n_ticks = log_ticks(scale, keep, UTIL_SCALE_TICKS_MAX);
+    SIM_ASSERT(scale->n_ticks <= UTIL_SCALE_TICKS_MAX);
 }
 
-void results_scale_init(struct results_scale *scale, enum results_quantity quantity, double low,
-                        double high, bool spread, uint32_t wanted)
+void util_scale_init(struct util_scale *scale, enum model_quantity quantity, double low,
+                     double high, bool spread, uint32_t wanted)
 {
-    SIM_ASSERT(wanted >= 2 && wanted <= RESULTS_SCALE_TICKS_MAX);
+    SIM_ASSERT(wanted >= 2 && wanted <= UTIL_SCALE_TICKS_MAX);
     low = isfinite(low) ? low : 0;
     high = isfinite(high) ? high : low;
-    *scale = (struct results_scale){.quantity = quantity,
-                                    .low = low < high ? low : high,
-                                    .high = low < high ? high : low,
-                                    .to = 1};
+    *scale = (struct util_scale){.quantity = quantity,
+                                 .low = low < high ? low : high,
+                                 .high = low < high ? high : low,
+                                 .to = 1};
     if (spread && scale->low > 0 && scale->high >= SPREAD_MIN * scale->low) {
         logarithmic(scale, wanted);
     }
@@ -136,13 +136,13 @@ void results_scale_init(struct results_scale *scale, enum results_quantity quant
     }
 }
 
-void results_scale_span(struct results_scale *scale, double from, double to)
+void util_scale_span(struct util_scale *scale, double from, double to)
 {
     scale->from = from;
     scale->to = to;
 }
 
-double results_scale_place(const struct results_scale *scale, double value)
+double util_scale_place(const struct util_scale *scale, double value)
 {
     double share;
 
@@ -156,34 +156,33 @@ double results_scale_place(const struct results_scale *scale, double value)
     return scale->from + share * (scale->to - scale->from);
 }
 
-const char *results_quantity(char buffer[RESULTS_UNITS_SIZE], enum results_quantity quantity,
-                             double value)
+const char *util_quantity(char buffer[UTIL_UNITS_SIZE], enum model_quantity quantity, double value)
 {
-    char positive[RESULTS_UNITS_SIZE];
+    char positive[UTIL_UNITS_SIZE];
     double size = fabs(value);
     uint64_t whole = size < 9e18 ? (uint64_t)llround(size) : (uint64_t)9e18;
 
     if (!isfinite(value)) {
-        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "unknown");
+        (void)snprintf(buffer, UTIL_UNITS_SIZE, "unknown");
         return buffer;
     }
-    if (quantity == RESULTS_QUANTITY_DURATION) {
-        return results_duration(buffer, value < 0 ? -(int64_t)whole : (int64_t)whole);
+    if (quantity == MODEL_QUANTITY_DURATION) {
+        return util_duration(buffer, value < 0 ? -(int64_t)whole : (int64_t)whole);
     }
-    if (quantity == RESULTS_QUANTITY_SIZE) {
-        (void)results_size(positive, whole);
-    } else if (quantity == RESULTS_QUANTITY_SLOT_TIME) {
+    if (quantity == MODEL_QUANTITY_SIZE) {
+        (void)util_size(positive, whole);
+    } else if (quantity == MODEL_QUANTITY_SLOT_TIME) {
         double hours = size / (double)NS_PER_HOUR;
 
         (void)snprintf(positive, sizeof(positive), hours < 100 ? "%.3g slot-h" : "%.0f slot-h",
                        hours);
-    } else if (quantity == RESULTS_QUANTITY_PRICE) {
-        (void)results_price(positive, whole);
-    } else if (quantity == RESULTS_QUANTITY_COUNT && size >= 100) {
-        (void)results_count(positive, whole);
+    } else if (quantity == MODEL_QUANTITY_PRICE) {
+        (void)util_price(positive, whole);
+    } else if (quantity == MODEL_QUANTITY_COUNT && size >= 100) {
+        (void)util_count(positive, whole);
     } else {
         (void)snprintf(positive, sizeof(positive), "%.3g", size);
     }
-    (void)snprintf(buffer, RESULTS_UNITS_SIZE, "%s%.30s", value < 0 ? "-" : "", positive);
+    (void)snprintf(buffer, UTIL_UNITS_SIZE, "%s%.30s", value < 0 ? "-" : "", positive);
     return buffer;
 }

@@ -7,9 +7,9 @@
 #include "util/text.h"
 
 // One word, quoted where a shell would not take it as it stands.
-void results_shell_word(struct results_text *text, const char *word);
+void util_shell_word(struct util_text *text, const char *word);
 // A file as an argument: one whose name begins with a dash would be taken for an option. "-" alone
 // stays: it is standard input.
-void results_shell_file(struct results_text *text, const char *path);
+void util_shell_file(struct util_text *text, const char *path);
 
 #endif

@@ -19,16 +19,16 @@ static bool is_hidden(uint32_t code)
            (code >= 0x2060 && code <= 0x206f) || code == 0xfeff;
 }
 
-static void put_escape(struct results_text *text, uint32_t code, bool is_json)
+static void put_escape(struct util_text *text, uint32_t code, bool is_json)
 {
     if (code == '\n') {
-        results_text_add(text, "\\n");
+        util_text_add(text, "\\n");
     } else if (code == '\r') {
-        results_text_add(text, "\\r");
+        util_text_add(text, "\\r");
     } else if (code == '\t') {
-        results_text_add(text, "\\t");
+        util_text_add(text, "\\t");
     } else {
-        results_text_format(text, code < 0x100 && !is_json ? "\\x%02x" : "\\u%04x", (unsigned)code);
+        util_text_format(text, code < 0x100 && !is_json ? "\\x%02x" : "\\u%04x", (unsigned)code);
     }
 }
 
@@ -56,8 +56,7 @@ static bool is_command(const char *p, size_t size, bool begins)
     return colons || hashes;
 }
 
-static void show(struct results_text *text, const char *bytes, size_t size, bool lines,
-                 bool is_json)
+static void show(struct util_text *text, const char *bytes, size_t size, bool lines, bool is_json)
 {
     bool begins = true; // only blanks stand before on this line
 
@@ -70,14 +69,14 @@ static void show(struct results_text *text, const char *bytes, size_t size, bool
             put_escape(text, (unsigned char)bytes[i], is_json);
             n = 1;
         } else if (color > 0) {
-            results_text_bytes(text, bytes + i, color);
+            util_text_bytes(text, bytes + i, color);
             n = color;
         } else if (is_hidden(code) && !(lines && (code == '\n' || code == '\t'))) {
             put_escape(text, code, is_json);
         } else if (is_command(bytes + i, size - i, begins)) {
             put_escape(text, code, is_json);
         } else {
-            results_text_bytes(text, bytes + i, n);
+            util_text_bytes(text, bytes + i, n);
         }
         // A long line may be wrapped at any of its blanks.
         begins = code == ' ' || code == '\n' || code == '\t' || (begins && color > 0);
@@ -85,17 +84,17 @@ static void show(struct results_text *text, const char *bytes, size_t size, bool
     }
 }
 
-void results_shown(struct results_text *text, const char *string)
+void util_shown(struct util_text *text, const char *string)
 {
     show(text, string, strlen(string), false, false);
 }
 
-void results_shown_lines(struct results_text *text, const char *bytes, size_t size)
+void util_shown_lines(struct util_text *text, const char *bytes, size_t size)
 {
     show(text, bytes, size, true, false);
 }
 
-void results_shown_json(struct results_text *text, const char *bytes, size_t size)
+void util_shown_json(struct util_text *text, const char *bytes, size_t size)
 {
     show(text, bytes, size, true, true);
 }

@@ -9,10 +9,10 @@
 #include "util/text.h"
 
 // Appends one piece of a user's text (a path, a word of the command line), which stays on its line.
-void results_shown(struct results_text *text, const char *string);
+void util_shown(struct util_text *text, const char *string);
 // Appends a whole output as it leaves: its lines and the colours of util/page.h stay.
-void results_shown_lines(struct results_text *text, const char *bytes, size_t size);
+void util_shown_lines(struct util_text *text, const char *bytes, size_t size);
 // The same for a JSON document, whose values stay the same.
-void results_shown_json(struct results_text *text, const char *bytes, size_t size);
+void util_shown_json(struct util_text *text, const char *bytes, size_t size);
 
 #endif

@@ -36,9 +36,9 @@ void util_table_format(struct util_table *table, const char *format, ...)
     uint32_t width;
 
     va_start(arguments, format);
-    results_text_arguments(&table->cells, format, arguments);
+    util_text_arguments(&table->cells, format, arguments);
     va_end(arguments);
-    results_text_char(&table->cells, '\0');
+    util_text_char(&table->cells, '\0');
     width = cell_width(table->cells.data + start);
     if (width > table->widths[table->column]) {
         table->widths[table->column] = width;
@@ -60,7 +60,7 @@ void util_table_end_row(struct util_table *table)
 
 // Prints the row whose first cell is at `offset` and returns the offset of the next row.
 static size_t print_row(const struct util_table *table, size_t offset, size_t spaces,
-                        struct results_text *out)
+                        struct util_text *out)
 {
     for (uint32_t column = 0; table->alignment[column] != '\0'; column++) {
         const char *cell = table->cells.data + offset;
@@ -69,22 +69,22 @@ static size_t print_row(const struct util_table *table, size_t offset, size_t sp
 
         spaces += right ? padding : 0;
         if (*cell != '\0') {
-            results_text_repeat(out, " ", spaces);
-            results_text_add(out, cell);
+            util_text_repeat(out, " ", spaces);
+            util_text_add(out, cell);
             spaces = 0;
         }
         spaces += COLUMN_GAP + (right ? 0 : padding);
         offset += strlen(cell) + 1;
     }
-    results_text_char(out, '\n');
+    util_text_char(out, '\n');
     return offset;
 }
 
-void util_table_finish(struct util_table *table, uint32_t indent, struct results_text *out)
+void util_table_finish(struct util_table *table, uint32_t indent, struct util_text *out)
 {
     util_table_end_row(table);
     for (size_t offset = 0; offset < table->cells.size;) {
         offset = print_row(table, offset, indent, out);
     }
-    results_text_release(&table->cells);
+    util_text_release(&table->cells);
 }

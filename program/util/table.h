@@ -11,7 +11,7 @@
 
 struct util_table {
     const char *alignment;
-    struct results_text cells; // row by row, each terminated by a zero
+    struct util_text cells; // row by row, each terminated by a zero
     uint32_t widths[UTIL_TABLE_COLUMNS_MAX];
     uint32_t column; // of the next cell
 };
@@ -26,6 +26,6 @@ void util_table_format(struct util_table *table, const char *format, ...)
 // Fills the rest of an incomplete row with empty cells.
 void util_table_end_row(struct util_table *table);
 // Appends the table to `out`, indented by `indent` spaces, and releases the table.
-void util_table_finish(struct util_table *table, uint32_t indent, struct results_text *out);
+void util_table_finish(struct util_table *table, uint32_t indent, struct util_text *out);
 
 #endif

@@ -11,62 +11,62 @@
 #include "util/allocate.h"
 #include "util/array.h"
 
-void results_text_init(struct results_text *text)
+void util_text_init(struct util_text *text)
 {
     memset(text, 0, sizeof(*text));
 }
 
-void results_text_release(struct results_text *text)
+void util_text_release(struct util_text *text)
 {
     free(text->data);
-    results_text_init(text);
+    util_text_init(text);
 }
 
-void results_text_clear(struct results_text *text)
+void util_text_clear(struct util_text *text)
 {
     text->size = 0;
 }
 
-void results_text_reserve(struct results_text *text, size_t more)
+void util_text_reserve(struct util_text *text, size_t more)
 {
-    if (more >= RESULTS_TEXT_MAX - text->size) {
+    if (more >= UTIL_TEXT_MAX - text->size) {
         util_fatal("an output exceeds the size limit of 1 GiB");
     }
     UTIL_ARRAY_RESERVE(text->data, text->capacity, text->size + more + 1);
 }
 
-void results_text_bytes(struct results_text *text, const char *bytes, size_t size)
+void util_text_bytes(struct util_text *text, const char *bytes, size_t size)
 {
     if (size > 0) {
-        results_text_reserve(text, size);
+        util_text_reserve(text, size);
         memcpy(text->data + text->size, bytes, size);
         text->size += size;
     }
 }
 
-void results_text_add(struct results_text *text, const char *string)
+void util_text_add(struct util_text *text, const char *string)
 {
-    results_text_bytes(text, string, strlen(string));
+    util_text_bytes(text, string, strlen(string));
 }
 
-void results_text_char(struct results_text *text, char c)
+void util_text_char(struct util_text *text, char c)
 {
-    results_text_bytes(text, &c, 1);
+    util_text_bytes(text, &c, 1);
 }
 
-void results_text_begin_sentence(struct results_text *text)
+void util_text_begin_sentence(struct util_text *text)
 {
-    results_text_add(text, text->size > 0 ? " " : "");
+    util_text_add(text, text->size > 0 ? " " : "");
 }
 
-void results_text_repeat(struct results_text *text, const char *string, size_t times)
+void util_text_repeat(struct util_text *text, const char *string, size_t times)
 {
     for (size_t i = 0; i < times; i++) {
-        results_text_add(text, string);
+        util_text_add(text, string);
     }
 }
 
-void results_text_u64(struct results_text *text, uint64_t value)
+void util_text_u64(struct util_text *text, uint64_t value)
 {
     char digits[20];
     size_t n = 0;
@@ -75,39 +75,39 @@ void results_text_u64(struct results_text *text, uint64_t value)
         digits[sizeof(digits) - ++n] = (char)('0' + value % 10);
         value /= 10;
     } while (value > 0);
-    results_text_bytes(text, digits + sizeof(digits) - n, n);
+    util_text_bytes(text, digits + sizeof(digits) - n, n);
 }
 
-void results_text_i64(struct results_text *text, int64_t value)
+void util_text_i64(struct util_text *text, int64_t value)
 {
     if (value < 0) {
-        results_text_char(text, '-');
-        results_text_u64(text, 0 - (uint64_t)value);
+        util_text_char(text, '-');
+        util_text_u64(text, 0 - (uint64_t)value);
     } else {
-        results_text_u64(text, (uint64_t)value);
+        util_text_u64(text, (uint64_t)value);
     }
 }
 
-void results_text_hex(struct results_text *text, const uint8_t *bytes, size_t size)
+void util_text_hex(struct util_text *text, const uint8_t *bytes, size_t size)
 {
     static const char digits[] = "0123456789abcdef";
 
     for (size_t i = 0; i < size; i++) {
-        results_text_char(text, digits[bytes[i] >> 4]);
-        results_text_char(text, digits[bytes[i] & 15]);
+        util_text_char(text, digits[bytes[i] >> 4]);
+        util_text_char(text, digits[bytes[i] & 15]);
     }
 }
 
-void results_text_format(struct results_text *text, const char *format, ...)
+void util_text_format(struct util_text *text, const char *format, ...)
 {
     va_list arguments;
 
     va_start(arguments, format);
-    results_text_arguments(text, format, arguments);
+    util_text_arguments(text, format, arguments);
     va_end(arguments);
 }
 
-void results_text_arguments(struct results_text *text, const char *format, va_list arguments)
+void util_text_arguments(struct util_text *text, const char *format, va_list arguments)
 {
     char small[256];
     va_list again;
@@ -116,7 +116,7 @@ void results_text_arguments(struct results_text *text, const char *format, va_li
     va_copy(again, arguments);
     wanted = vsnprintf(small, sizeof(small), format, arguments);
     // A negative result means more than INT_MAX bytes, or no memory for the conversion.
-    results_text_reserve(text, wanted < 0 ? SIZE_MAX : (size_t)wanted);
+    util_text_reserve(text, wanted < 0 ? SIZE_MAX : (size_t)wanted);
     if ((size_t)wanted < sizeof(small)) {
         memcpy(text->data + text->size, small, (size_t)wanted + 1);
     } else {
@@ -126,14 +126,14 @@ void results_text_arguments(struct results_text *text, const char *format, va_li
     va_end(again);
 }
 
-const char *results_text_string(struct results_text *text)
+const char *util_text_string(struct util_text *text)
 {
-    results_text_reserve(text, 0);
+    util_text_reserve(text, 0);
     text->data[text->size] = '\0';
     return text->data;
 }
 
-int results_write_bytes(int fd, const char *bytes, size_t size)
+int util_write_bytes(int fd, const char *bytes, size_t size)
 {
     size_t done = 0;
 
@@ -151,7 +151,7 @@ int results_write_bytes(int fd, const char *bytes, size_t size)
     return 0;
 }
 
-int results_text_write(const struct results_text *text, int fd)
+int util_text_write(const struct util_text *text, int fd)
 {
-    return results_write_bytes(fd, text->data, text->size);
+    return util_write_bytes(fd, text->data, text->size);
 }

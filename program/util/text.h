@@ -11,40 +11,40 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define RESULTS_TEXT_MAX ((size_t)1 << 30) // bytes; the process exits if a text would grow beyond
+#define UTIL_TEXT_MAX ((size_t)1 << 30) // bytes; the process exits if a text would grow beyond
 
-struct results_text {
-    char *data; // not terminated; see results_text_string
+struct util_text {
+    char *data; // not terminated; see util_text_string
     size_t size;
     size_t capacity;
 };
 
-void results_text_init(struct results_text *text);    // empty; takes no memory
-void results_text_release(struct results_text *text); // accepts a zeroed text
-void results_text_clear(struct results_text *text);   // drops the content and keeps the memory
+void util_text_init(struct util_text *text);    // empty; takes no memory
+void util_text_release(struct util_text *text); // accepts a zeroed text
+void util_text_clear(struct util_text *text);   // drops the content and keeps the memory
 // Makes room for `more` bytes and a final zero, so that adding them allocates nothing.
-void results_text_reserve(struct results_text *text, size_t more);
+void util_text_reserve(struct util_text *text, size_t more);
 
-void results_text_bytes(struct results_text *text, const char *bytes, size_t size);
-void results_text_add(struct results_text *text, const char *string);
-void results_text_char(struct results_text *text, char c);
-void results_text_begin_sentence(struct results_text *text); // a space, unless it is empty
-void results_text_repeat(struct results_text *text, const char *string, size_t times);
-void results_text_u64(struct results_text *text, uint64_t value);
-void results_text_i64(struct results_text *text, int64_t value);
-void results_text_hex(struct results_text *text, const uint8_t *bytes, size_t size); // lower case
-void results_text_format(struct results_text *text, const char *format, ...)
+void util_text_bytes(struct util_text *text, const char *bytes, size_t size);
+void util_text_add(struct util_text *text, const char *string);
+void util_text_char(struct util_text *text, char c);
+void util_text_begin_sentence(struct util_text *text); // a space, unless it is empty
+void util_text_repeat(struct util_text *text, const char *string, size_t times);
+void util_text_u64(struct util_text *text, uint64_t value);
+void util_text_i64(struct util_text *text, int64_t value);
+void util_text_hex(struct util_text *text, const uint8_t *bytes, size_t size); // lower case
+void util_text_format(struct util_text *text, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-void results_text_arguments(struct results_text *text, const char *format, va_list arguments)
+void util_text_arguments(struct util_text *text, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));
 
 // The content, terminated by a zero. Valid until the next call.
-const char *results_text_string(struct results_text *text);
+const char *util_text_string(struct util_text *text);
 
 // Writes all of it to the file descriptor, however many write calls that takes. Returns 0 or an
 // errno value.
-int results_text_write(const struct results_text *text, int fd);
+int util_text_write(const struct util_text *text, int fd);
 // The same for any bytes.
-int results_write_bytes(int fd, const char *bytes, size_t size);
+int util_write_bytes(int fd, const char *bytes, size_t size);
 
 #endif

@@ -52,7 +52,7 @@ static void units_with(char *text, uint64_t value, uint64_t divisor, const char 
     char digits[32];
 
     three_digits(digits, sizeof(digits), value, divisor);
-    (void)snprintf(text, RESULTS_UNITS_SIZE, "%.18s %.12s", digits, unit);
+    (void)snprintf(text, UTIL_UNITS_SIZE, "%.18s %.12s", digits, unit);
 }
 
 // Two units, the smaller left out when it is 0: "3 min", "1 min 35 s". The value is in the smaller
@@ -61,9 +61,9 @@ static void two_units(char *buffer, uint64_t value, uint64_t per, const char *la
                       const char *small)
 {
     if (value % per == 0) {
-        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "%u %s", (unsigned)(value / per), large);
+        (void)snprintf(buffer, UTIL_UNITS_SIZE, "%u %s", (unsigned)(value / per), large);
     } else {
-        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "%u %s %u %s", (unsigned)(value / per), large,
+        (void)snprintf(buffer, UTIL_UNITS_SIZE, "%u %s %u %s", (unsigned)(value / per), large,
                        (unsigned)(value % per), small);
     }
 }
@@ -75,9 +75,9 @@ static void duration(char *buffer, uint64_t ns)
     uint64_t hours = minutes / 60 + (minutes % 60 >= 30 ? 1 : 0);
 
     if (ns == 0) {
-        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "0 s");
+        (void)snprintf(buffer, UTIL_UNITS_SIZE, "0 s");
     } else if (ns < NS_PER_US) {
-        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "<1 us");
+        (void)snprintf(buffer, UTIL_UNITS_SIZE, "<1 us");
     } else if (ns < NS_PER_MS - NS_PER_US / 2) {
         units_with(buffer, ns, NS_PER_US, "us");
     } else if (ns < NS_PER_S - NS_PER_MS / 2) {
@@ -89,18 +89,18 @@ static void duration(char *buffer, uint64_t ns)
     } else if (minutes < 24 * 60) {
         two_units(buffer, minutes, 60, "h", "min");
     } else if (hours < 1000) { // slot time, mostly, which is counted in slot-hours
-        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "%" PRIu64 " h", hours);
+        (void)snprintf(buffer, UTIL_UNITS_SIZE, "%" PRIu64 " h", hours);
     } else {
         two_units(buffer, hours, 24, "d", "h");
     }
 }
 
-const char *results_duration(char buffer[RESULTS_UNITS_SIZE], int64_t ns)
+const char *util_duration(char buffer[UTIL_UNITS_SIZE], int64_t ns)
 {
-    char positive[RESULTS_UNITS_SIZE];
+    char positive[UTIL_UNITS_SIZE];
 
     duration(positive, ns < 0 ? 0 - (uint64_t)ns : (uint64_t)ns);
-    (void)snprintf(buffer, RESULTS_UNITS_SIZE, "%s%.30s", ns < 0 ? "-" : "", positive);
+    (void)snprintf(buffer, UTIL_UNITS_SIZE, "%s%.30s", ns < 0 ? "-" : "", positive);
     return buffer;
 }
 
@@ -115,22 +115,22 @@ static const char *size_in(char *buffer, uint64_t bytes, const char *const units
     return buffer;
 }
 
-const char *results_size(char buffer[RESULTS_UNITS_SIZE], uint64_t bytes)
+const char *util_size(char buffer[UTIL_UNITS_SIZE], uint64_t bytes)
 {
     return size_in(buffer, bytes, (const char *const[]){"B", "KiB", "MiB", "GiB", "TiB"});
 }
 
-const char *results_size_as_input(char buffer[RESULTS_UNITS_SIZE], uint64_t bytes)
+const char *util_size_as_input(char buffer[UTIL_UNITS_SIZE], uint64_t bytes)
 {
     return size_in(buffer, bytes, (const char *const[]){"b", "kb", "mb", "gb", "tb"});
 }
 
-const char *results_slot_time(char buffer[RESULTS_UNITS_SIZE], int64_t ns)
+const char *util_slot_time(char buffer[UTIL_UNITS_SIZE], int64_t ns)
 {
     uint64_t value = ns < 0 ? 0 : (uint64_t)ns;
 
     if (value > 0 && value < NS_PER_MS) {
-        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "<0.001 slot-seconds");
+        (void)snprintf(buffer, UTIL_UNITS_SIZE, "<0.001 slot-seconds");
     } else if (value < NS_PER_HOUR / 100) {
         units_with(buffer, value, NS_PER_S, "slot-seconds");
     } else {
@@ -139,12 +139,12 @@ const char *results_slot_time(char buffer[RESULTS_UNITS_SIZE], int64_t ns)
     return buffer;
 }
 
-const char *results_count(char buffer[RESULTS_UNITS_SIZE], uint64_t count)
+const char *util_count(char buffer[UTIL_UNITS_SIZE], uint64_t count)
 {
     if (count < 1000) {
-        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "%" PRIu64, count);
+        (void)snprintf(buffer, UTIL_UNITS_SIZE, "%" PRIu64, count);
     } else if (count < 100000) {
-        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "%" PRIu64 ",%03" PRIu64, count / 1000,
+        (void)snprintf(buffer, UTIL_UNITS_SIZE, "%" PRIu64 ",%03" PRIu64, count / 1000,
                        count % 1000);
     } else if (count < 999500) {
         units_with(buffer, count, 1000, "k");
@@ -154,13 +154,13 @@ const char *results_count(char buffer[RESULTS_UNITS_SIZE], uint64_t count)
     return buffer;
 }
 
-const char *results_price(char buffer[RESULTS_UNITS_SIZE], uint64_t nanousd)
+const char *util_price(char buffer[UTIL_UNITS_SIZE], uint64_t nanousd)
 {
     units_with(buffer, nanousd, UINT64_C(1000000000), "USD");
     return buffer;
 }
 
-const char *results_percent(char buffer[RESULTS_UNITS_SIZE], uint64_t part, uint64_t whole)
+const char *util_percent(char buffer[UTIL_UNITS_SIZE], uint64_t part, uint64_t whole)
 {
     // Both are scaled down together until the product below cannot overflow.
     while (whole > (UINT64_C(1) << 42) || part > (UINT64_C(1) << 55)) {
@@ -168,9 +168,9 @@ const char *results_percent(char buffer[RESULTS_UNITS_SIZE], uint64_t part, uint
         part >>= 1;
     }
     if (whole == 0) {
-        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "-");
+        (void)snprintf(buffer, UTIL_UNITS_SIZE, "-");
     } else if (part > 0 && part < whole / 100000) {
-        (void)snprintf(buffer, RESULTS_UNITS_SIZE, "<0.001%%");
+        (void)snprintf(buffer, UTIL_UNITS_SIZE, "<0.001%%");
     } else {
         units_with(buffer, part * 100, whole, "");
         buffer[strlen(buffer) - 1] = '%'; // replaces the space before the unit

@@ -70,12 +70,12 @@ static void the_worse_exit_code_wins(void **state)
 
 static void assert_quoted(const char *word, const char *expected)
 {
-    struct results_text text;
+    struct util_text text;
 
-    results_text_init(&text);
-    results_shell_word(&text, word);
-    assert_text(results_text_string(&text), expected);
-    results_text_release(&text);
+    util_text_init(&text);
+    util_shell_word(&text, word);
+    assert_text(util_text_string(&text), expected);
+    util_text_release(&text);
 }
 
 static void words_are_quoted_for_a_shell(void **state)

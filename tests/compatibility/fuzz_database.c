@@ -12,10 +12,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "results/database/hash.h"
-#include "results/database/merge.h"
-#include "results/recommend/objective/recommend.h"
-#include "results/report/overview.h"
+#include "commands/recommend/objective/recommend.h"
+#include "commands/report/overview.h"
+#include "database/hash.h"
+#include "database/merge.h"
 
 #define DAMAGES_MAX 6u
 #define SECONDS_MAX 60u // of one input, on a busy machine with sanitizers
@@ -157,73 +157,73 @@ static void damage_values(uint64_t *state, const struct bytes *whole, const char
 
 static void read_hash(const char *path)
 {
-    struct results_database database;
-    char hash[RESULTS_KEY_SIZE];
+    struct database database;
+    char hash[DATABASE_KEY_SIZE];
 
-    if (results_database_open_reading(&database, path) == RESULTS_READING) {
-        (void)results_content_hash(&database, hash);
+    if (database_open_reading(&database, path) == DATABASE_READING) {
+        (void)database_content_hash(&database, hash);
     } else {
         REQUIRE(database.message.size > 0);
     }
-    results_database_close(&database);
+    database_close(&database);
 }
 
 static void read_report(const char *path, const char *sweep)
 {
-    struct survey survey;
-    struct results_text text;
+    struct grid grid;
+    struct util_text text;
 
-    results_text_init(&text);
-    if (survey_read(&survey, path, sweep) == SURVEY_OK) {
+    util_text_init(&text);
+    if (grid_read(&grid, path, sweep) == GRID_OK) {
         struct overview overview;
-        bool has_answer = overview_init(&overview, &survey, "recoup") == 0;
+        bool has_answer = overview_init(&overview, &grid, "recoup") == 0;
 
         if (has_answer) {
             overview_html(&overview, &text);
             overview_markdown(&overview, &text);
         }
-        (void)overview_csv(&survey, &text);
-        (void)overview_json(&survey, &text);
+        (void)overview_csv(&grid, &text);
+        (void)overview_json(&grid, &text);
         for (int figure = 0; has_answer && figure < OVERVIEW_FIGURES; figure++) {
-            struct overview_choice choice = {(enum overview_figure)figure, SURVEY_LOST_WORK,
-                                             SURVEY_NONE};
+            struct overview_choice choice = {(enum overview_figure)figure, GRID_LOST_WORK,
+                                             GRID_NONE};
             const char *why = "";
 
             (void)overview_svg(&overview, &choice, &text, &why);
         }
         overview_release(&overview);
     } else {
-        REQUIRE(survey.database.message.size > 0);
+        REQUIRE(grid.database.message.size > 0);
     }
-    survey_release(&survey);
-    results_text_release(&text);
+    grid_release(&grid);
+    util_text_release(&text);
 }
 
 static void read_recommendation(const char *path)
 {
     struct recommend_question question = {.sweep = "flush"};
     struct recommendation r;
-    struct results_text text;
+    struct util_text text;
 
-    results_text_init(&text);
+    util_text_init(&text);
     REQUIRE(recommend_parse_goal("lost-work", &question.goal, &text));
     if (recommend(&r, path, &question) == RECOMMEND_FOUND) {
         recommend_json(&r, &text);
     }
     recommendation_release(&r);
-    results_text_release(&text);
+    util_text_release(&text);
 }
 
 static void read_merge(const char *path)
 {
-    struct results_database all;
-    struct results_merge_counts counts;
+    struct database all;
+    struct database_merge_counts counts;
 
-    REQUIRE(results_database_open(&all, ":memory:", 0));
-    if (results_merge(&all, path, &counts) == RESULTS_MERGE_DONE) {
-        (void)results_merge_finish(&all);
+    REQUIRE(database_open(&all, ":memory:", 0));
+    if (database_merge(&all, path, &counts) == DATABASE_MERGE_DONE) {
+        (void)database_merge_finish(&all);
     }
-    results_database_close(&all);
+    database_close(&all);
 }
 
 static void read_all(const char *path)

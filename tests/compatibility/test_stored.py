@@ -201,7 +201,7 @@ class Stored(unittest.TestCase):
     def test_version_1_of_the_database(self):
         with contextlib.closing(sqlite3.connect(self.work / 'first.db')) as connection:
             connection.executescript(
-                (self.source / 'tests/results/golden/version-1.sql').read_text(encoding='utf-8'))
+                (self.source / 'tests/database/version-1.sql').read_text(encoding='utf-8'))
         runs = 'SELECT run_key, fingerprint, job_lost_work_ns FROM run ORDER BY 1'
         self.expect(0, 'merge', 'merged.db', 'first.db')
         self.assertEqual(self.ask(runs, 'merged.db'), self.ask(runs, 'first.db'))

@@ -4,7 +4,7 @@ import pathlib
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.append(str(ROOT / 'tests' / 'advisor'))
+sys.path.append(str(ROOT / 'tests' / 'commands' / 'advise'))
 
 from support import RECOVERY, SAFE, Case  # noqa: E402
 

@@ -7,7 +7,7 @@ import sys
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path += [str(ROOT / 'tests' / 'advisor'), str(ROOT / 'tests' / 'records')]
+sys.path += [str(ROOT / 'tests' / 'commands' / 'advise'), str(ROOT / 'tests' / 'records')]
 
 from records import CASES, recorded  # noqa: E402
 from support import RECOVERY, Case, unwrapped  # noqa: E402

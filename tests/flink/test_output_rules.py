@@ -21,7 +21,7 @@ class RulingOutRecovery(OutputCase):
         'PRECOMMIT-COMPACT': (table('paimon', ", 'precommit-compact' = 'true'") + INTO, {}, JOB)}
 
     def marked(self):
-        files = ROOT.glob('program/flink/hazards/entries/*.c')
+        files = ROOT.glob('program/hazards/entries/*.c')
         entries = ''.join(each.read_text() for each in files)
         rules = [name for name, entry in re.findall(r'\.name = "(.+?)"(.*?)\n};', entries, re.S)
                  if '.rules_out_recovery = true' in entry]

@@ -9,7 +9,7 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / folder) for folder in (
-    'validation/flink', 'validation/flink/recoveries', 'tests/advisor', 'tests/records')]
+    'validation/flink', 'validation/flink/recoveries', 'tests/commands/advise', 'tests/records')]
 
 import page  # noqa: E402
 import scoring  # noqa: E402

@@ -38,7 +38,7 @@ class Verdict(OutputCase):
         self.assertGreater(len(stage['finished_ms'][0]), len(stage['reran'][0]), 'recovered')
 
     def test_every_similar_run_has_a_record(self):
-        source = (ROOT / 'program/flink/hazards/verdict.c').read_text()
+        source = (ROOT / 'program/hazards/verdict.c').read_text()
         rows = re.findall(r'\{"[^}]+\}', source.partition('similar_runs[] = {')[2].split('};')[0])
         records = list(read_records())
         self.assertTrue(rows)

@@ -7,16 +7,16 @@
 // the verification, and what the library's reader says under the policies of either profile:
 // {"kind":"read","profile":...,"result":...,"error":...,"records":...,"lost":...,"counted":{file:
 // bytes that count}}. Exit 0; 2: a directory cannot be read.
-#include "inspect/dump.h"
-#include "inspect/reading.h"
-#include "inspect/verify.h"
+#include "tools/store/dump.h"
+#include "tools/store/reading.h"
+#include "tools/store/verify.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
-static bool put_reading(const struct results_store_files *files, enum recoup_profile profile,
-                        struct results_text *text)
+static bool put_reading(const struct store_files *files, enum recoup_profile profile,
+                        struct util_text *text)
 {
     static const char *const names[] = {
         [RECOUP__OPENED_PENDING] = "pending", [RECOUP__OPENED_NOTHING] = "nothing",
@@ -24,69 +24,68 @@ static bool put_reading(const struct results_store_files *files, enum recoup_pro
         [RECOUP__OPENED_ENDED] = "ended",     [RECOUP__OPENED_FAILED] = "failed",
     };
     bool hardened = profile == RECOUP_PROFILE_HARDENED;
-    struct results_store_reading reading;
+    struct store_reading reading;
     struct recoup_options options;
-    struct results_json json;
+    struct util_json json;
     bool read;
 
-    results_store_options(files, profile, &options);
-    read = results_store_read_log(&reading, files, &options, NULL, NULL) == RESULTS_STORE_READ;
-    results_json_init(&json, text);
-    results_json_object(&json);
-    results_json_put_string(&json, "kind", "read");
-    results_json_put_string(&json, "profile", hardened ? "hardened" : "flink-1.20");
-    results_json_put_string(&json, "result", names[reading.opened.result]);
-    results_json_put_string(&json, "error", recoup_error_name(reading.opened.error));
-    results_json_put_u64(&json, "records", reading.opened.records);
-    results_json_put_bool(&json, "lost", reading.opened.lost);
-    results_json_key(&json, "counted");
-    results_json_object(&json);
+    store_reading_options(files, profile, &options);
+    read = store_read_log(&reading, files, &options, NULL, NULL) == STORE_READ;
+    util_json_init(&json, text);
+    util_json_object(&json);
+    util_json_put_string(&json, "kind", "read");
+    util_json_put_string(&json, "profile", hardened ? "hardened" : "flink-1.20");
+    util_json_put_string(&json, "result", names[reading.opened.result]);
+    util_json_put_string(&json, "error", recoup_error_name(reading.opened.error));
+    util_json_put_u64(&json, "records", reading.opened.records);
+    util_json_put_bool(&json, "lost", reading.opened.lost);
+    util_json_key(&json, "counted");
+    util_json_object(&json);
     for (uint32_t i = 0; read && i < files->n_files; i++) {
-        results_json_put_u64(&json, files->files[i].name, reading.counted[i]);
+        util_json_put_u64(&json, files->files[i].name, reading.counted[i]);
     }
-    results_json_end_object(&json);
-    results_json_end_object(&json);
-    results_text_add(text, "\n");
-    results_store_reading_release(&reading);
+    util_json_end_object(&json);
+    util_json_end_object(&json);
+    util_text_add(text, "\n");
+    store_reading_release(&reading);
     return read;
 }
 
 static bool answer(bool contiguous, bool checksum, const char *directory)
 {
-    struct results_store_files files;
-    struct results_store_verification verification;
-    struct results_store_output output;
-    struct results_text message;
+    struct store_files files;
+    struct store_verification verification;
+    struct store_output output;
+    struct util_text message;
     bool done;
 
-    results_text_init(&message);
-    results_store_output_init(&output, STDOUT_FILENO);
-    done = results_store_files_open(&files, directory,
-                                    contiguous ? RESULTS_STORE_HARDENED : RESULTS_STORE_FLINK,
-                                    &message) == 0;
+    util_text_init(&message);
+    store_output_init(&output, STDOUT_FILENO);
+    done = store_files_open(&files, directory, contiguous ? STORE_HARDENED : STORE_FLINK,
+                            &message) == 0;
     for (uint32_t i = 0; i < files.n_files; i++) {
         files.files[i].format.checksum = checksum;
     }
     if (done) {
-        enum results_store_outcome outcome;
+        enum store_outcome outcome;
 
-        outcome = results_store_dump(&files, true, NULL, &output, &message);
-        done = outcome == RESULTS_STORE_INTACT || outcome == RESULTS_STORE_DAMAGED;
+        outcome = store_dump(&files, true, NULL, &output, &message);
+        done = outcome == STORE_INTACT || outcome == STORE_DAMAGED;
     }
     if (done) {
-        (void)results_store_verify(&verification, &files, NULL, &message);
-        results_store_verify_json(&verification, &files, &output.text);
-        results_store_verification_release(&verification);
+        (void)store_verify(&verification, &files, NULL, &message);
+        store_verify_json(&verification, &files, &output.text);
+        store_verification_release(&verification);
         done = put_reading(&files, RECOUP_PROFILE_FLINK_1_20, &output.text) &&
                put_reading(&files, RECOUP_PROFILE_HARDENED, &output.text) &&
-               results_store_output_drain(&output, true);
+               store_output_drain(&output, true);
     }
     if (!done) {
-        (void)fprintf(stderr, "%s: %s\n", directory, results_text_string(&message));
+        (void)fprintf(stderr, "%s: %s\n", directory, util_text_string(&message));
     }
-    results_store_files_release(&files);
-    results_store_output_release(&output);
-    results_text_release(&message);
+    store_files_release(&files);
+    store_output_release(&output);
+    util_text_release(&message);
     return done;
 }
 

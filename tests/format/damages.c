@@ -10,8 +10,8 @@
 // Left out is what no reader can tell from a shorter log: a newest file that is cut at the end of
 // one of its records, and a master's first file that is cut to nothing.
 #define _XOPEN_SOURCE 700
-#include "inspect/recover.h"
-#include "inspect/verify.h"
+#include "tools/store/recover.h"
+#include "tools/store/verify.h"
 
 #include <dirent.h>
 #include <inttypes.h>
@@ -91,30 +91,30 @@ static void read_file(const char *folder, struct file *file)
 
 // --- a store, whole -----------------------------------------------------------------------------
 
-static void find_ends(struct store *store, const struct results_store_files *files)
+static void find_ends(struct store *store, const struct store_files *files)
 {
-    struct results_store_scan scan;
-    enum results_store_step step = RESULTS_STORE_FILE;
+    struct store_scan scan;
+    enum store_step step = STORE_FILE;
 
-    results_store_scan_init(&scan, files, NULL);
-    while (step < RESULTS_STORE_DONE) {
-        step = results_store_scan_next(&scan);
-        if (step == RESULTS_STORE_RECORD &&
+    store_scan_init(&scan, files, NULL);
+    while (step < STORE_DONE) {
+        step = store_scan_next(&scan);
+        if (step == STORE_RECORD &&
             strcmp(scan.file->name, store->files[store->newest].name) == 0) {
             require(store->n_ends < ENDS_MAX, "too many records");
             store->ends[store->n_ends++] = scan.frame.end;
         }
     }
-    results_store_scan_release(&scan);
+    store_scan_release(&scan);
 }
 
 static void load(struct store *store, const char *folder)
 {
-    struct results_store_files files;
-    struct results_text message;
+    struct store_files files;
+    struct util_text message;
 
-    results_text_init(&message);
-    require(results_store_files_open(&files, folder, RESULTS_STORE_AUTO, &message) == 0, folder);
+    util_text_init(&message);
+    require(store_files_open(&files, folder, STORE_AUTO, &message) == 0, folder);
     require(files.n_files <= FILES_MAX, "too many files");
     for (uint32_t i = 0; i < files.n_files; i++) {
         struct file *file = &store->files[store->n_files++];
@@ -124,8 +124,8 @@ static void load(struct store *store, const char *folder)
         store->newest = file->size > 0 ? i : store->newest;
     }
     find_ends(store, &files);
-    results_store_files_release(&files);
-    results_text_release(&message);
+    store_files_release(&files);
+    util_text_release(&message);
 }
 
 static void release(struct store *store)
@@ -148,14 +148,14 @@ static uint32_t masters(const struct store *store)
 
 // --- what a new master and the tool say ---------------------------------------------------------
 
-static void recover(const struct results_store_files *files, struct outcome *outcome)
+static void recover(const struct store_files *files, struct outcome *outcome)
 {
-    struct results_store_recovery recovery = {
+    struct store_recovery recovery = {
         .files = files, .profile = RECOUP_PROFILE_HARDENED, .workers_report = true};
-    struct results_text message;
+    struct util_text message;
 
-    results_text_init(&message);
-    require(results_store_recover(&recovery, &message) == RESULTS_STORE_INTACT, "no recovery");
+    util_text_init(&message);
+    require(store_recover(&recovery, &message) == STORE_INTACT, "no recovery");
     outcome->told = recovery.records_lost || recovery.error != 0;
     for (uint32_t s = 0; recovery.recovered && s < STAGES; s++) {
         struct recoup_stage stage;
@@ -172,25 +172,24 @@ static void recover(const struct results_store_files *files, struct outcome *out
             outcome->finished[s][i] = subtask.finished ? subtask.attempt : 0;
         }
     }
-    results_store_recovery_release(&recovery);
-    results_text_release(&message);
+    store_recovery_release(&recovery);
+    util_text_release(&message);
 }
 
 static void judge(const char *folder, struct outcome *outcome)
 {
-    struct results_store_files files;
-    struct results_store_verification verification;
-    struct results_text message;
+    struct store_files files;
+    struct store_verification verification;
+    struct util_text message;
 
     memset(outcome, 0, sizeof *outcome);
-    results_text_init(&message);
-    require(results_store_files_open(&files, folder, RESULTS_STORE_AUTO, &message) == 0, folder);
-    outcome->intact = results_store_verify(&verification, &files, NULL, &message) ==
-                      RESULTS_STORE_INTACT;
-    results_store_verification_release(&verification);
+    util_text_init(&message);
+    require(store_files_open(&files, folder, STORE_AUTO, &message) == 0, folder);
+    outcome->intact = store_verify(&verification, &files, NULL, &message) == STORE_INTACT;
+    store_verification_release(&verification);
     recover(&files, outcome);
-    results_store_files_release(&files);
-    results_text_release(&message);
+    store_files_release(&files);
+    util_text_release(&message);
 }
 
 // --- damages ------------------------------------------------------------------------------------

@@ -4,4 +4,4 @@
 recoup_test(inputs.files PYTHON test_files.py)
 recoup_test(inputs.secrets IN sanitized MERGE COST 25 PYTHON test_secrets.py)
 set_property(TEST inputs.files inputs.secrets APPEND PROPERTY
-    ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/advisor)
+    ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/commands/advise)

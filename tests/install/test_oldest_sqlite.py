@@ -19,7 +19,7 @@ VERSION = '3.37'
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 PROGRAM = sys.argv.pop(1)
 PREFIX = pathlib.Path(sys.argv.pop(1))
-sys.path.insert(0, str(TESTS / 'sweep'))
+sys.path.insert(0, str(TESTS / 'commands/sweep'))
 
 from small_jobs import JOB, UNFIXED  # noqa: E402 - found through the line above
 

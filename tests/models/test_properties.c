@@ -15,11 +15,11 @@
 
 #include <signal.h>
 
-#include "campaigns/fuzz/generate.h"
+#include "tools/fuzz/generate.h"
 #include "check.h"
+#include "loader/scenario.h"
 #include "models/observe.h"
 #include "recovery/repair.h"
-#include "scenarios/loader/scenario.h"
 #include "sim/random.h"
 
 #if defined(__SANITIZE_ADDRESS__)
@@ -37,7 +37,7 @@ static uint32_t worlds = WORLDS, first_world = 1;
 enum turn { TURN_NONE, TURN_FEW, TURN_HALF };
 
 struct drawn {
-    struct results_text text;
+    struct util_text text;
     struct scenario scenario;
     int64_t accept_ns; // replaces engine.accept-timeout, so that it can be scaled
     bool is_hardened;  // every policy is
@@ -73,7 +73,7 @@ static uint64_t below(uint32_t world, uint64_t n, uint64_t limit)
     return value % limit;
 }
 
-static void turn_policy(struct results_text *text, uint32_t policy, bool to_hardened)
+static void turn_policy(struct util_text *text, uint32_t policy, bool to_hardened)
 {
     static const char *const of_workers[][3] = {{"retention", "by-notice", "by-job"},
                                                 {"retention-timer", "one-shot", "keyed"},
@@ -81,20 +81,20 @@ static void turn_policy(struct results_text *text, uint32_t policy, bool to_hard
 
     if (policy >= RECOUP_POLICY_COUNT) {
         const char *const *row = of_workers[policy - RECOUP_POLICY_COUNT];
-        results_text_format(text, "recoup.worker.%s: %s\n", row[0], row[to_hardened ? 2 : 1]);
+        util_text_format(text, "recoup.worker.%s: %s\n", row[0], row[to_hardened ? 2 : 1]);
         return;
     }
     const struct recoup_policy_info *info = recoup_policy_info((enum recoup_policy)policy);
     int64_t value = to_hardened ? info->hardened : info->flink;
-    results_text_format(text, "recoup.%s: ", info->key);
+    util_text_format(text, "recoup.%s: ", info->key);
     if (info->kind == RECOUP_POLICY_DURATION)
-        results_text_format(text, "%lld ms\n", (long long)(value / MILLI));
+        util_text_format(text, "%lld ms\n", (long long)(value / MILLI));
     else if (info->kind == RECOUP_POLICY_INTEGER)
-        results_text_format(text, "%lld\n", (long long)value);
+        util_text_format(text, "%lld\n", (long long)value);
     else if (info->kind == RECOUP_POLICY_BOOLEAN)
-        results_text_add(text, value != 0 ? "true\n" : "false\n");
+        util_text_add(text, value != 0 ? "true\n" : "false\n");
     else
-        results_text_format(text, "%s\n", info->choices[value]);
+        util_text_format(text, "%s\n", info->choices[value]);
 }
 
 static void draw(struct drawn *d, uint32_t world, bool hardened, enum turn turn)
@@ -106,8 +106,8 @@ static void draw(struct drawn *d, uint32_t world, bool hardened, enum turn turn)
     fuzz_draw_scenario(2u * turn + hardened, world, hardened ? "hardened" : "flink-1.20", &faults,
                        &d->text);
     // The loader rejects these two keys without a snapshot timeout.
-    bool needs_timeout = strstr(results_text_string(&d->text), "unanswered-snapshots") != NULL &&
-                         strstr(results_text_string(&d->text), "obeys-throttle: true") != NULL;
+    bool needs_timeout = strstr(util_text_string(&d->text), "unanswered-snapshots") != NULL &&
+                         strstr(util_text_string(&d->text), "obeys-throttle: true") != NULL;
     for (uint32_t i = 0; turn != TURN_NONE && i < POLICIES; i++)
         if (below(world, i, turn == TURN_HALF ? 2 : POLICIES / 2) == 0 &&
             !(needs_timeout && i == RECOUP_POLICY_SNAPSHOT_TIMEOUT)) {
@@ -115,13 +115,13 @@ static void draw(struct drawn *d, uint32_t world, bool hardened, enum turn turn)
             d->is_hardened = false;
         }
     if (scenario_parse(&d->scenario, "world.yaml", d->text.data, d->text.size, NULL) != 0)
-        fail_msg("%s\n%s", d->scenario.errors[0].text, results_text_string(&d->text));
+        fail_msg("%s\n%s", d->scenario.errors[0].text, util_text_string(&d->text));
 }
 
 static void drawn_drop(struct drawn *d)
 {
     scenario_release(&d->scenario);
-    results_text_release(&d->text);
+    util_text_release(&d->text);
 }
 
 // A copy of the world that a property may change; dropped by world_drop.
@@ -679,7 +679,7 @@ static struct drawn at_work;
 
 static void print_world(void)
 {
-    fprintf(stderr, "%s# accept_ns: %lld\n", results_text_string(&at_work.text),
+    fprintf(stderr, "%s# accept_ns: %lld\n", util_text_string(&at_work.text),
             (long long)at_work.accept_ns);
 }
 

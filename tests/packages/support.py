@@ -75,7 +75,7 @@ def make_packages(source, build, out):
 
 def copy_sources(source, out):
     """The project without its repository and builds: what an unpacked archive of it holds."""
-    sys.path.insert(0, str(source / 'tests' / 'tidy'))
+    sys.path.insert(0, str(source / 'tests' / 'checks' / 'tidy'))
     from source import tracked_files
     for name in tracked_files(source):
         (out / name).parent.mkdir(parents=True, exist_ok=True)
@@ -84,7 +84,7 @@ def copy_sources(source, out):
 
 def follow_manual(build, recoup, *pages):
     """Runs the commands of these pages with an installed program, outside the checkout."""
-    return run([sys.executable, build.source / 'tests' / 'docs' / 'commands.py', build.source,
+    return run([sys.executable, build.source / 'tests' / 'checks' / 'docs' / 'commands.py', build.source,
                 '--recoup', recoup, *(f'--only={page}' for page in pages)])
 
 

@@ -3,7 +3,7 @@
 """The recipes for GitHub, GitLab, pre-commit, engines and containers work as they are written.
 
 Each is read from where users find it, and its commands are run with an installed program and this
-project in the place of the URL. tests/sweep/ does the same for Kubernetes.
+project in the place of the URL. tests/commands/sweep/ does the same for Kubernetes.
 """
 import os
 import re

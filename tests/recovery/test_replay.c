@@ -311,7 +311,7 @@ static void LateSnapshotCountsAtItsFinish(void **state)
 }
 
 // A mark means something by itself alone; among snapshots, or in a finish, no master wrote it.
-// Found by fuzzing: tests/fuzz/inputs/replay/mark-in-a-finish.
+// Found by fuzzing: tests/fuzzers/inputs/replay/mark-in-a-finish.
 static void MarksStandAlone(void **state)
 {
     (void)state;

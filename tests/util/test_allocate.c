@@ -54,10 +54,10 @@ static void get_nothing(void)
 
 static void exceed_the_text_limit(void)
 {
-    struct results_text text = {0};
+    struct util_text text = {0};
 
-    results_text_add(&text, "x");
-    results_text_reserve(&text, RESULTS_TEXT_MAX - 1);
+    util_text_add(&text, "x");
+    util_text_reserve(&text, UTIL_TEXT_MAX - 1);
 }
 
 static void a_failed_allocation_exits(void **state)

@@ -5,7 +5,7 @@
 
 #include "util/estimate.h"
 
-static const struct results_style ascii = {.utf8 = false};
+static const struct util_style ascii = {.utf8 = false};
 
 static void prints_two_digits_or_those_that_the_margin_supports(void **state)
 {
@@ -40,7 +40,7 @@ static void prints_two_digits_or_those_that_the_margin_supports(void **state)
 
 static void names_the_unit(void **state)
 {
-    const struct results_style utf8 = {.utf8 = true};
+    const struct util_style utf8 = {.utf8 = true};
     struct util_estimate delay = util_estimate_in(&utf8, util_time_unit(1024e9), 1024e9, 290e9);
     struct util_estimate work = util_estimate_in(&ascii, util_slot_time_unit(20e9), 20e9, 0);
     (void)state;

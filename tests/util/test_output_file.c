@@ -23,47 +23,47 @@ static void write_file(const char *bytes, size_t size)
 }
 
 // What stands at `path` may be replaced (NULL), or why not.
-static void assert_kind(enum results_output kind, const char *content, const char *expected)
+static void assert_kind(enum util_output kind, const char *content, const char *expected)
 {
-    struct results_text message;
+    struct util_text message;
     bool allowed;
 
     write_file(content, strlen(content));
-    results_text_init(&message);
-    allowed = results_output_allowed(path, kind, &message);
+    util_text_init(&message);
+    allowed = util_output_allowed(path, kind, &message);
     if (expected == NULL) {
-        assert_text(results_text_string(&message), "");
+        assert_text(util_text_string(&message), "");
         assert_true(allowed);
     } else {
         assert_false(allowed);
-        assert_non_null(strstr(results_text_string(&message), expected));
+        assert_non_null(strstr(util_text_string(&message), expected));
     }
-    results_text_release(&message);
+    util_text_release(&message);
     (void)unlink(path);
 }
 
 static void only_an_earlier_output_of_the_same_kind_is_replaced(void **state)
 {
     static const struct {
-        enum results_output kind;
+        enum util_output kind;
         const char *content;
         const char *name;
     } outputs[] = {
-        {RESULTS_OUTPUT_TRACE, TRACE, "a trace from recoup"},
-        {RESULTS_OUTPUT_TRAIL, "recoup-trail 1\nrecoup 0.1.0\n", "a trail from recoup"},
-        {RESULTS_OUTPUT_JUNIT, JUNIT, "a JUnit file from recoup"},
-        {RESULTS_OUTPUT_HTML,
+        {UTIL_OUTPUT_TRACE, TRACE, "a trace from recoup"},
+        {UTIL_OUTPUT_TRAIL, "recoup-trail 1\nrecoup 0.1.0\n", "a trail from recoup"},
+        {UTIL_OUTPUT_JUNIT, JUNIT, "a JUnit file from recoup"},
+        {UTIL_OUTPUT_HTML,
          "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta name=\"generator\" content=\"recoup "
          "0.1.0\">",
          "an HTML page from recoup"},
-        {RESULTS_OUTPUT_PLAY, "<!doctype html>\n<meta name=\"generator\" content=\"recoup play\">",
+        {UTIL_OUTPUT_PLAY, "<!doctype html>\n<meta name=\"generator\" content=\"recoup play\">",
          "an interactive simulation from recoup"},
-        {RESULTS_OUTPUT_MARKDOWN, "### s\n\n8 runs, simulated with Recoup 0.13.0.\n",
+        {UTIL_OUTPUT_MARKDOWN, "### s\n\n8 runs, simulated with Recoup 0.13.0.\n",
          "a Markdown table"},
-        {RESULTS_OUTPUT_SVG, "<svg xmlns=\"\">\n<style>\nsvg.figure { font: 12px }", "a figure"},
-        {RESULTS_OUTPUT_CSV, "point_number,sweep,point\n", "a CSV file from recoup"},
-        {RESULTS_OUTPUT_JSON, "{\"schema\":1,\"sweep\":\"s\",\"recoup\":\"0.1.0\"}", "a JSON file"},
-        {RESULTS_OUTPUT_DATABASE, "SQLite format 3", "a database"},
+        {UTIL_OUTPUT_SVG, "<svg xmlns=\"\">\n<style>\nsvg.figure { font: 12px }", "a figure"},
+        {UTIL_OUTPUT_CSV, "point_number,sweep,point\n", "a CSV file from recoup"},
+        {UTIL_OUTPUT_JSON, "{\"schema\":1,\"sweep\":\"s\",\"recoup\":\"0.1.0\"}", "a JSON file"},
+        {UTIL_OUTPUT_DATABASE, "SQLite format 3", "a database"},
     };
     const size_t n = sizeof(outputs) / sizeof(outputs[0]);
 
@@ -82,34 +82,33 @@ static void only_an_earlier_output_of_the_same_kind_is_replaced(void **state)
 static void files_of_other_programs_stay(void **state)
 {
     (void)state;
-    assert_kind(RESULTS_OUTPUT_JUNIT, "<?xml version=\"1.0\"?>\n<testsuite name=\"pytest\">",
+    assert_kind(UTIL_OUTPUT_JUNIT, "<?xml version=\"1.0\"?>\n<testsuite name=\"pytest\">",
                 "overwritten");
-    assert_kind(RESULTS_OUTPUT_HTML, "<!doctype html>\n<html lang=\"en\">\n<head>\n",
+    assert_kind(UTIL_OUTPUT_HTML, "<!doctype html>\n<html lang=\"en\">\n<head>\n", "overwritten");
+    assert_kind(UTIL_OUTPUT_MARKDOWN, "### Notes\n", "overwritten");
+    assert_kind(UTIL_OUTPUT_SVG, "<svg xmlns=\"http://www.w3.org/2000/svg\"><g/></svg>",
                 "overwritten");
-    assert_kind(RESULTS_OUTPUT_MARKDOWN, "### Notes\n", "overwritten");
-    assert_kind(RESULTS_OUTPUT_SVG, "<svg xmlns=\"http://www.w3.org/2000/svg\"><g/></svg>",
-                "overwritten");
-    assert_kind(RESULTS_OUTPUT_JSON, "{\"schema\":1,\"mine\":2}", "overwritten");
+    assert_kind(UTIL_OUTPUT_JSON, "{\"schema\":1,\"mine\":2}", "overwritten");
 }
 
 static void what_is_no_regular_file_is_written_and_a_folder_is_not(void **state)
 {
-    struct results_text message;
+    struct util_text message;
 
     (void)state;
-    results_text_init(&message);
-    assert_true(results_output_allowed("/dev/null", RESULTS_OUTPUT_TRACE, &message));
-    assert_true(results_output_allowed(path, RESULTS_OUTPUT_TRACE, &message)); // not there
+    util_text_init(&message);
+    assert_true(util_output_allowed("/dev/null", UTIL_OUTPUT_TRACE, &message));
+    assert_true(util_output_allowed(path, UTIL_OUTPUT_TRACE, &message)); // not there
     assert_int_equal(mkfifo(path, 0600), 0);
-    assert_true(results_output_allowed(path, RESULTS_OUTPUT_TRACE, &message));
+    assert_true(util_output_allowed(path, UTIL_OUTPUT_TRACE, &message));
     assert_int_equal(unlink(path), 0);
-    assert_text(results_text_string(&message), "");
-    assert_false(results_output_allowed(RECOUP_BINARY_DIR, RESULTS_OUTPUT_TRACE, &message));
-    assert_non_null(strstr(results_text_string(&message), "is a folder; specify a file name"));
-    results_text_clear(&message);
-    assert_false(results_output_allowed("", RESULTS_OUTPUT_TRACE, &message));
-    assert_text(results_text_string(&message), "the file name is empty");
-    results_text_release(&message);
+    assert_text(util_text_string(&message), "");
+    assert_false(util_output_allowed(RECOUP_BINARY_DIR, UTIL_OUTPUT_TRACE, &message));
+    assert_non_null(strstr(util_text_string(&message), "is a folder; specify a file name"));
+    util_text_clear(&message);
+    assert_false(util_output_allowed("", UTIL_OUTPUT_TRACE, &message));
+    assert_text(util_text_string(&message), "the file name is empty");
+    util_text_release(&message);
 }
 
 static const struct CMUnitTest tests[] = {

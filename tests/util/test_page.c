@@ -6,21 +6,21 @@
 // Right-aligned figures that fill their columns are still two.
 static void figures_are_kept_apart(void **state)
 {
-    const struct results_style style = {.utf8 = true, .width = 80};
-    struct results_page page;
-    struct results_text text;
+    const struct util_style style = {.utf8 = true, .width = 80};
+    struct util_page page;
+    struct util_text text;
 
     (void)state;
-    results_text_init(&text);
-    results_page_init(&page, &text, &style);
-    results_page_left(&page, "slots=2", 7);
-    results_page_right(&page, "20000", 5);
-    results_page_right(&page, "120000", 5);
-    results_page_right(&page, "7", 5);
-    results_page_line(&page);
-    results_page_right(&page, "20000", 5);
-    assert_text(results_text_string(&text), "slots=2 20000 120000    7\n20000");
-    results_text_release(&text);
+    util_text_init(&text);
+    util_page_init(&page, &text, &style);
+    util_page_left(&page, "slots=2", 7);
+    util_page_right(&page, "20000", 5);
+    util_page_right(&page, "120000", 5);
+    util_page_right(&page, "7", 5);
+    util_page_line(&page);
+    util_page_right(&page, "20000", 5);
+    assert_text(util_text_string(&text), "slots=2 20000 120000    7\n20000");
+    util_text_release(&text);
 }
 
 static const struct CMUnitTest tests[] = {

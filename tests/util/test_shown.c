@@ -7,22 +7,22 @@
 
 static void assert_shown(const char *string, const char *expected)
 {
-    struct results_text text;
+    struct util_text text;
 
-    results_text_init(&text);
-    results_shown(&text, string);
-    assert_text(results_text_string(&text), expected);
-    results_text_release(&text);
+    util_text_init(&text);
+    util_shown(&text, string);
+    assert_text(util_text_string(&text), expected);
+    util_text_release(&text);
 }
 
 static void assert_lines(const char *string, const char *expected)
 {
-    struct results_text text;
+    struct util_text text;
 
-    results_text_init(&text);
-    results_shown_lines(&text, string, strlen(string));
-    assert_text(results_text_string(&text), expected);
-    results_text_release(&text);
+    util_text_init(&text);
+    util_shown_lines(&text, string, strlen(string));
+    assert_text(util_text_string(&text), expected);
+    util_text_release(&text);
 }
 
 static void a_name_stays_on_its_line_and_changes_no_terminal(void **state)
@@ -68,21 +68,21 @@ static void an_output_keeps_its_lines_and_colours(void **state)
 // JSON and shells have escapes of their own, which mean the same characters.
 static void other_languages_mean_the_same_text(void **state)
 {
-    struct results_text text;
-    struct results_json json;
+    struct util_text text;
+    struct util_json json;
 
     (void)state;
-    results_text_init(&text);
-    results_json_init(&json, &text);
-    results_json_string(&json, "a##[error]b ## c");
-    assert_text(results_text_string(&text), "\"a\\u0023#[error]b ## c\"");
-    results_text_clear(&text);
-    results_shell_word(&text, "a\n7'##[b");
-    assert_text(results_text_string(&text), "$'a\\0127\\047\\043\\043\\133b'");
-    results_text_clear(&text);
-    results_shell_word(&text, "it's plain");
-    assert_text(results_text_string(&text), "'it'\\''s plain'");
-    results_text_release(&text);
+    util_text_init(&text);
+    util_json_init(&json, &text);
+    util_json_string(&json, "a##[error]b ## c");
+    assert_text(util_text_string(&text), "\"a\\u0023#[error]b ## c\"");
+    util_text_clear(&text);
+    util_shell_word(&text, "a\n7'##[b");
+    assert_text(util_text_string(&text), "$'a\\0127\\047\\043\\043\\133b'");
+    util_text_clear(&text);
+    util_shell_word(&text, "it's plain");
+    assert_text(util_text_string(&text), "'it'\\''s plain'");
+    util_text_release(&text);
 }
 
 static const struct CMUnitTest tests[] = {

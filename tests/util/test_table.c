@@ -5,7 +5,7 @@
 
 static void aligns_by_visible_width(void **state)
 {
-    struct results_text out = {0};
+    struct util_text out = {0};
     struct util_table table;
 
     (void)state;
@@ -18,10 +18,10 @@ static void aligns_by_visible_width(void **state)
     util_table_add(&table, "5%");
     util_table_add(&table, "x");
     util_table_finish(&table, 1, &out);
-    assert_text(results_text_string(&out), "       \x1b[1mRuns\x1b[0m\n"
-                                           " caf\xc3\xa9     7  5%\n"
-                                           " x\n");
-    results_text_release(&out);
+    assert_text(util_text_string(&out), "       \x1b[1mRuns\x1b[0m\n"
+                                        " caf\xc3\xa9     7  5%\n"
+                                        " x\n");
+    util_text_release(&out);
 }
 
 static const struct CMUnitTest tests[] = {

@@ -11,7 +11,7 @@
 static void expect_walk(const char *folder, bool is_depth_first, const char *expected)
 {
     struct util_walk walk = {.is_depth_first = is_depth_first};
-    struct results_text seen = {0};
+    struct util_text seen = {0};
 
     assert_true(util_walk_enter(&walk, folder));
     while (util_walk_next(&walk)) {
@@ -20,11 +20,11 @@ static void expect_walk(const char *folder, bool is_depth_first, const char *exp
                            : walk.is_folder                ? "/"
                                                            : "";
 
-        results_text_format(&seen, "%s%s ", walk.path + strlen("./"), mark);
+        util_text_format(&seen, "%s%s ", walk.path + strlen("./"), mark);
         assert_true(!walk.is_folder || util_walk_enter(&walk, walk.path));
     }
-    assert_text(results_text_string(&seen), expected);
-    results_text_release(&seen);
+    assert_text(util_text_string(&seen), expected);
+    util_text_release(&seen);
     util_walk_release(&walk);
 }
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs the scripts of tests/advisor/sql_scans.jsonl on Flink and checks the stored answers."""
+"""Runs the scripts of tests/commands/advise/sql_scans.jsonl on Flink and checks the stored answers."""
 from __future__ import annotations
 
 import argparse
@@ -13,7 +13,7 @@ from typing import Any
 
 import install
 
-STORED = install.HERE.parents[1] / 'tests' / 'advisor' / 'sql_scans.jsonl'
+STORED = install.HERE.parents[1] / 'tests' / 'commands' / 'advise' / 'sql_scans.jsonl'
 ANSWERS = ('scans', 'lookups', 'jobs')
 
 

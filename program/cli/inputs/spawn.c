@@ -47,7 +47,7 @@ int cli_spawn(pid_t *child, char *const argv[], const int streams[3])
     int error = *child < 0 ? errno : 0;
     if (*child == 0) {
         error = become(parent, argv, streams);
-        (void)results_write_bytes(failure[1], (const char *)&error, sizeof(error));
+        (void)util_write_bytes(failure[1], (const char *)&error, sizeof(error));
         _exit(EXIT_FAILURE);
     }
     (void)close(failure[1]);

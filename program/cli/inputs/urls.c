@@ -11,8 +11,8 @@
 #include "cli/job.h"
 #include "cli/lint_files.h"
 #include "cli/output.h"
-#include "importers/import.h"
-#include "scenarios/loader/loader.h"
+#include "import/import.h"
+#include "loader/loader.h"
 #include "sim/time_units.h"
 #include "util/allocate.h"
 
@@ -63,7 +63,7 @@ static bool read_environment(struct rest_client *client)
 }
 
 int cli_urls_prepare(const char *url, struct rest_address *address, struct rest_client *client,
-                     struct results_text *errors)
+                     struct util_text *errors)
 {
     const char *problem = rest_address_parse(address, url);
     *client = (struct rest_client){.errors = errors, .spawn = cli_spawn};
@@ -78,7 +78,7 @@ int cli_urls_conclude(const struct rest_client *client, enum rest_status status)
 {
     bool is_outside = status == REST_FAILED;
     cli_complain_lines(client->errors);
-    results_text_release(client->errors);
+    util_text_release(client->errors);
     return is_outside ? CLI_OUTSIDE : status == REST_OK ? CLI_DONE : CLI_USAGE;
 }
 
@@ -86,25 +86,24 @@ int cli_urls_conclude(const struct rest_client *client, enum rest_status status)
 
 static enum rest_status fetch_job(const struct rest_client *client,
                                   const struct rest_address *address, const char *name,
-                                  struct results_text *scenario)
+                                  struct util_text *scenario)
 {
-    struct results_text archive = {0};
+    struct util_text archive = {0};
     enum rest_status status = rest_fetch_job(client, address, &archive);
-    const char *warning =
-        status == REST_OK
-            ? results_import_fetched_scenario(name, &archive, scenario, client->errors)
-            : NULL;
+    const char *warning = status == REST_OK
+                              ? import_fetched_scenario(name, &archive, scenario, client->errors)
+                              : NULL;
     if (warning != NULL) {
         cli_complain("warning: %s", warning);
     }
-    results_text_release(&archive);
+    util_text_release(&archive);
     return status == REST_OK && scenario->size == 0 ? REST_REFUSED : status;
 }
 
 static enum rest_status hold(struct util_held *held, const struct rest_client *client,
                              const struct rest_address *address, enum role role, const char *name)
 {
-    struct results_text text = {0};
+    struct util_text text = {0};
     if (role != ROLE_CONFIG && address->job[0] == '\0') {
         return rest_complain(client, REST_REFUSED, address->base, "",
                              "the URL names no job; use /jobs/ID with 32 hexadecimal digits, or "
@@ -118,21 +117,21 @@ static enum rest_status hold(struct util_held *held, const struct rest_client *c
                               : role == ROLE_ARCHIVE ? rest_fetch_job(client, address, &text)
                                                      : fetch_job(client, address, name, &text);
     if (status == REST_OK && role == ROLE_CONFIG &&
-        strstr(results_text_string(&text), "[{\"" CONFIG_VERSION_ENTRY "\"") != text.data) {
+        strstr(util_text_string(&text), "[{\"" CONFIG_VERSION_ENTRY "\"") != text.data) {
         cli_complain("warning: %s: the server does not report the cluster's Flink version", name);
     }
     if (status == REST_OK) {
         (void)util_held_add(held, name, &text, role == ROLE_JOB);
     }
-    results_text_release(&text);
+    util_text_release(&text);
     return status;
 }
 
 // Holds the URL under its usual name, which replaces `*word`, or else as it is written.
 static int fetch(struct util_held *held, const char **word, enum role role, bool renames)
 {
-    struct results_text errors = {0};
-    struct results_text name = {0};
+    struct util_text errors = {0};
+    struct util_text name = {0};
     struct rest_address address;
     struct rest_client client;
     int code = cli_urls_prepare(*word, &address, &client, &errors);
@@ -142,14 +141,14 @@ static int fetch(struct util_held *held, const char **word, enum role role, bool
     if (renames) {
         (role == ROLE_CONFIG ? rest_config_name : rest_job_name)(&address, &name);
     } else {
-        results_text_add(&name, *word);
+        util_text_add(&name, *word);
     }
-    const char *text = results_text_string(&name);
+    const char *text = util_text_string(&name);
     code = cli_urls_conclude(&client, hold(held, &client, &address, role, text));
     if (code == CLI_DONE) {
         *word = util_held_find(held, text)->name;
     }
-    results_text_release(&name);
+    util_text_release(&name);
     return code;
 }
 

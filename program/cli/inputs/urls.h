@@ -6,7 +6,7 @@
 #define RECOUP_CLI_INPUTS_URLS_H
 
 #include "cli/command.h"
-#include "importers/rest/fetch.h"
+#include "import/rest/fetch.h"
 
 #define CLI_URLS_HELP                                                                              \
     "Requests use curl, with a login from ~/.netrc or a bearer token from RECOUP_TOKEN. "          \
@@ -24,7 +24,7 @@ bool cli_urls_may_hold_secret(const char *word);
 
 // Parses a URL and sets up a client from the environment. Returns an exit code in the same way.
 int cli_urls_prepare(const char *url, struct rest_address *address, struct rest_client *client,
-                     struct results_text *errors);
+                     struct util_text *errors);
 // Prints and releases the client's messages, and returns the exit code for a status.
 int cli_urls_conclude(const struct rest_client *client, enum rest_status status);
 

@@ -20,12 +20,12 @@ bool util_is_url(const char *name)
 }
 
 const struct util_held_input *util_held_add(struct util_held *held, const char *name,
-                                            struct results_text *text, bool is_imported)
+                                            struct util_text *text, bool is_imported)
 {
-    (void)results_text_string(text);
+    (void)util_text_string(text);
     UTIL_ARRAY_RESERVE(held->inputs, held->capacity, held->n + 1);
     held->inputs[held->n] = (struct util_held_input){util_strdup(name), *text, is_imported};
-    *text = (struct results_text){0};
+    *text = (struct util_text){0};
     return &held->inputs[held->n++];
 }
 
@@ -48,7 +48,7 @@ void util_held_release(struct util_held *held)
 {
     for (uint32_t i = 0; i < held->n; i++) {
         free(held->inputs[i].name);
-        results_text_release(&held->inputs[i].text);
+        util_text_release(&held->inputs[i].text);
     }
     free(held->inputs);
     util_memo_free(held->memo);

@@ -10,7 +10,7 @@
 
 struct util_held_input {
     char *name;
-    struct results_text text; // terminated
+    struct util_text text;    // terminated
     bool is_imported;         // the text is a scenario that was made from a recorded job
 };
 
@@ -25,7 +25,7 @@ bool util_is_url(const char *name);
 // Takes over `text` and returns the input, which is valid until the next call. Its name stays
 // valid.
 const struct util_held_input *util_held_add(struct util_held *held, const char *name,
-                                            struct results_text *text, bool is_imported);
+                                            struct util_text *text, bool is_imported);
 // Returns the input with this name, or NULL. `held` may be NULL.
 const struct util_held_input *util_held_find(const struct util_held *held, const char *name);
 // Returns the memo, or NULL. `held` may be NULL.

@@ -208,14 +208,14 @@ bool util_input_line(struct util_input *input, char **line, size_t *size)
 }
 
 struct util_input_status util_input_read_file(const char *path, size_t limit,
-                                              struct results_text *text)
+                                              struct util_text *text)
 {
     struct util_input input;
     size_t found = util_input_open(&input, path) ? 1 : 0;
     while (found > 0 && input.error == UTIL_INPUT_OK) {
         const char *chunk = util_input_peek(&input, 1, &found);
         size_t size = found < limit ? found : limit;
-        results_text_bytes(text, chunk, size);
+        util_text_bytes(text, chunk, size);
         input.at += size;
         limit -= size;
         if (found > size) {
@@ -234,28 +234,28 @@ struct util_input_status util_input_read_file(const char *path, size_t limit,
 
 static void release_text(void *text)
 {
-    results_text_release(text);
+    util_text_release(text);
 }
 
 const char *util_input_load(struct scenario_memory *memory, const char *path, size_t limit,
                             size_t *size, struct util_input_status *status)
 {
-    struct results_text text = {0};
+    struct util_text text = {0};
     const char *copy = NULL;
     *status = util_input_read_file(path, limit, &text);
-    const char *foreign = util_input_foreign(results_text_string(&text), text.size);
+    const char *foreign = util_input_foreign(util_text_string(&text), text.size);
     if (foreign != NULL) {
         *status = (struct util_input_status){UTIL_INPUT_DAMAGED, foreign};
     }
     memory->cleanup = release_text;
     memory->cleanup_context = &text;
     if (status->error == UTIL_INPUT_OK) {
-        copy = scenario_copy(memory, results_text_string(&text), text.size);
+        copy = scenario_copy(memory, util_text_string(&text), text.size);
     }
     memory->cleanup = NULL;
     memory->cleanup_context = NULL;
     *size = text.size;
-    results_text_release(&text);
+    util_text_release(&text);
     return copy;
 }
 

@@ -73,7 +73,7 @@ struct util_input_status {
 // Appends the text of a whole file. Truncated compressed data is an error. If the file has more
 // than `limit` bytes, the error is UTIL_INPUT_TOO_LARGE, and `text` receives the first `limit`.
 struct util_input_status util_input_read_file(const char *path, size_t limit,
-                                              struct results_text *text);
+                                              struct util_text *text);
 // The same into a region. Returns NULL after an error.
 const char *util_input_load(struct scenario_memory *memory, const char *path, size_t limit,
                             size_t *size, struct util_input_status *status);

@@ -3,7 +3,7 @@
 # All scenarios in one process, their fingerprints as lines of text. It needs libyaml and xxHash
 # only, so it can be built for another CPU or C library where the whole of recoup cannot.
 add_executable(recoup_fingerprints main.c trap.c)
-target_link_libraries(recoup_fingerprints PRIVATE recoup_flags scenarios)
+target_link_libraries(recoup_fingerprints PRIVATE recoup_flags loader)
 recoup_lto(recoup_fingerprints)
 
 # Hashes over the first samples of every law: no scenario uses them all.

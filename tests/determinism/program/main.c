@@ -16,8 +16,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "loader/scenario.h"
 #include "models/run.h"
-#include "scenarios/loader/scenario.h"
 #include "sim/error.h"
 #include "sim/fingerprint.h"
 #include "trap.h"

@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The mean of a run is a mixture: of the run without a failure, and for each type, of the runs
+// whose first failure has that type. All cells have the same seeds, so each seed gives one value
+// of that mixture, and these values are a stratified sample.
+#include "commands/advise/cells/monthly.h"
+
+#include <stdlib.h>
+
+#include "commands/advise/cells/sequence.h"
+#include "experiment/run/history.h"
+#include "sim/det_math.h"
+#include "util/allocate.h"
+
+int64_t advise_whole(double value)
+{
+    return value < -9e18 ? -INT64_MAX : value < 9e18 ? (int64_t)value : INT64_MAX;
+}
+
+struct estimation {
+    struct advise_job *job;
+    const struct advise_schedule *schedule;
+    const struct advise_rates *rates;
+    struct advise_cells current, single, sequences;
+    bool has_history; // the runs with the scenario's faults are those without a failure at a rate
+};
+
+struct seed_totals { // of one scheduled run
+    double of[ADVISE_TOTALS];
+};
+
+static double cost_of(const struct run_observation *run, enum run_cost cost)
+{
+    return run->has_cost[cost] ? (double)run->costs[cost] : 0;
+}
+
+static void add_run(const struct estimation *e, struct seed_totals *sum, double weight,
+                    const struct run_observation *run)
+{
+    const bool has_failed =
+        run->outcome == MODEL_OUTCOME_FAILED || run->outcome == MODEL_OUTCOME_HUNG;
+
+    bool is_late = run_misses_deadline(run, e->job->input.deadline_ns);
+    sum->of[ADVISE_TOTAL_UNFINISHED] += has_failed ? weight : 0;
+    sum->of[ADVISE_TOTAL_WRONG_OUTPUT] += run->has_wrong_output ? weight : 0;
+    sum->of[ADVISE_TOTAL_DEADLINE_MISSED] += is_late ? weight : 0;
+    sum->of[ADVISE_TOTAL_LOST_NS] += weight * cost_of(run, RUN_COST_LOST_WORK);
+    sum->of[ADVISE_TOTAL_DELAY_NS] += weight * cost_of(run, RUN_COST_EFFECTIVE_DELAY);
+    sum->of[ADVISE_TOTAL_LOG_NANOUSD] += weight * cost_of(run, RUN_COST_PRICE);
+}
+
+// Adds the runs whose first failure has one type to n seeds. Returns false if some are missing.
+static bool add_type(const struct estimation *e, uint32_t index,
+                     const struct advise_exposure *exposure, enum scenario_failure_type type,
+                     struct seed_totals *seeds, uint64_t n)
+{
+    const struct database_runs *singles = advise_cell_runs(e->single.of[type], index);
+    const struct database_runs *sequences = advise_cell_runs(e->sequences.of[type], index);
+    double share = exposure->of[type] / exposure->total;
+    if (singles->n != n || (advise_needs_sequences(exposure) && sequences->n == 0)) {
+        return false;
+    }
+    for (uint64_t i = 0; i < n; i++) {
+        struct advise_weights weights = advise_weigh_run(exposure, &singles->runs[i]);
+        add_run(e, &seeds[i], share * weights.single, &singles->runs[i]);
+        for (uint64_t k = i; k < sequences->n; k += n) {
+            add_run(e, &seeds[i], share * weights.sequence * (double)n / (double)sequences->n,
+                    &sequences->runs[k]);
+        }
+    }
+    return true;
+}
+
+static double mean_of(const struct seed_totals *seeds, uint64_t n, enum advise_total total)
+{
+    double sum = 0;
+    for (uint64_t i = 0; i < n; i++) {
+        sum += seeds[i].of[total];
+    }
+    return sum / (double)n;
+}
+
+// A job that fails or hangs is submitted again, and that run meets the same failures. The counts
+// of unfinished runs and missed deadlines remain those of the first submissions.
+static void add_resubmissions(struct seed_totals *seeds, uint64_t n)
+{
+    static const enum advise_total repeated[] = {ADVISE_TOTAL_WRONG_OUTPUT, ADVISE_TOTAL_LOST_NS,
+                                                 ADVISE_TOTAL_DELAY_NS, ADVISE_TOTAL_LOG_NANOUSD};
+    double share = mean_of(seeds, n, ADVISE_TOTAL_UNFINISHED);
+    double submissions = 1, slope = 0; // 1 + share + share^2 + ..., and its derivative
+    for (int i = 1; i < ADVISE_SUBMISSIONS_MAX; i++) {
+        slope = submissions + fmin(1, share) * slope;
+        submissions = 1 + fmin(1, share) * submissions;
+    }
+    for (size_t r = 0; r < sizeof(repeated) / sizeof(repeated[0]); r++) {
+        double mean = mean_of(seeds, n, repeated[r]);
+        // The second term has a mean of 0. It carries the error of `share` (the delta method).
+        for (uint64_t i = 0; i < n; i++) {
+            seeds[i].of[repeated[r]] =
+                submissions * seeds[i].of[repeated[r]] +
+                slope * mean * (seeds[i].of[ADVISE_TOTAL_UNFINISHED] - share);
+        }
+    }
+}
+
+static double margin_of(const struct seed_totals *seeds, const struct database_runs *usual,
+                        enum advise_total total)
+{
+    double *values = util_calloc(usual->n, sizeof(*values));
+    uint32_t *positions = util_calloc(usual->n, sizeof(*positions));
+    for (uint64_t i = 0; i < usual->n; i++) {
+        values[i] = seeds[i].of[total];
+        positions[i] = usual->runs[i].position;
+    }
+    double margin = stats_stratified_half_width(values, positions, usual->n, STATS_CONFIDENCE);
+    free(values);
+    free(positions);
+    return margin;
+}
+
+// A speed-up is not credited, because the model divides work among more subtasks without overhead.
+static void add_slowdown(const struct estimation *e, uint32_t index, struct advise_monthly *month)
+{
+    struct stats_difference duration =
+        advise_compare_job(e->current.of[SCENARIO_FAILURE_NONE],
+                           e->single.of[SCENARIO_FAILURE_NONE], index)
+            .costs[RUN_COST_FAULTLESS];
+    double added_ns = duration.n > 0 ? month->runs * fmax(0, duration.mean) : 0;
+    month->totals[ADVISE_TOTAL_DELAY_NS] += added_ns;
+    month->added_slot_ns = added_ns * (double)e->schedule->slots[index];
+}
+
+static struct advise_exposure exposure_of(const struct estimation *e, uint32_t index)
+{
+    return advise_exposure_of(e->rates, e->schedule->durations_ns[index],
+                              e->schedule->workers[index]);
+}
+
+static struct advise_monthly estimate_job(const struct estimation *e, uint32_t index)
+{
+    struct advise_exposure exposure = exposure_of(e, index);
+    const struct database_runs *usual =
+        advise_cell_runs(e->single.of[SCENARIO_FAILURE_NONE], index);
+    double spared =
+        advise_needs_sequences(&exposure) ? det_exp(-exposure.total) : 1 - exposure.total;
+    struct advise_monthly month = {.runs = (double)ADVISE_NS_PER_MONTH /
+                                           (double)e->schedule->period_ns};
+    struct seed_totals *seeds = util_calloc(usual->n + 1, sizeof(*seeds));
+    bool is_complete = exposure.total <= ADVISE_SEQUENCE_EXPOSURE_MAX && usual->n > 0;
+    for (uint64_t i = 0; i < usual->n; i++) {
+        add_run(e, &seeds[i], e->has_history ? spared - 1 : spared, &usual->runs[i]);
+    }
+    const struct database_runs *own =
+        advise_cell_runs(e->single.of[SCENARIO_FAILURE_SCENARIO], index);
+
+    is_complete = is_complete && (!e->has_history || own->n == usual->n);
+    for (uint64_t i = 0; is_complete && e->has_history && i < own->n; i++) {
+        add_run(e, &seeds[i], 1, &own->runs[i]);
+    }
+    for (enum scenario_failure_type type = 0; is_complete && type < SCENARIO_FAILURE_COUNT;
+         type++) {
+        is_complete =
+            exposure.of[type] <= 0 || add_type(e, index, &exposure, type, seeds, usual->n);
+    }
+    if (is_complete) {
+        add_resubmissions(seeds, usual->n);
+    }
+    for (enum advise_total total = 0; is_complete && total < ADVISE_TOTALS; total++) {
+        month.totals[total] = month.runs * mean_of(seeds, usual->n, total);
+        month.margins[total] = month.runs * margin_of(seeds, usual, total);
+    }
+    free(seeds);
+    month.failures = month.runs * exposure.total;
+    for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        month.failures_of[type] = month.runs * exposure.of[type];
+    }
+    if (e->has_history) {
+        month.failures_of[SCENARIO_FAILURE_SCENARIO] =
+            month.runs *
+            run_history_odds(&e->job->scenario, e->schedule->durations_ns[index]).failures_per_run;
+        month.failures += month.failures_of[SCENARIO_FAILURE_SCENARIO];
+    }
+    add_slowdown(e, index, &month);
+    return is_complete ? month : (struct advise_monthly){.runs = 0};
+}
+
+void advise_monthly_estimate(struct advise_job *job, const struct advise_variant *variant,
+                             const struct advise_schedule *schedule, struct advise_monthly *by_job)
+{
+    const unsigned none = ADVISE_ONLY(SCENARIO_FAILURE_NONE);
+    struct estimation e = {.job = job,
+                           .schedule = schedule,
+                           .rates = advise_variant_rates(job, variant),
+                           .has_history = advise_has_history(job) && !variant->lacks_faults};
+    struct advise_variant sequences = *variant;
+    bool has_sequences = false;
+    for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
+        struct advise_exposure exposure = exposure_of(&e, i);
+        has_sequences = has_sequences || advise_needs_sequences(&exposure);
+    }
+    sequences.durations_ns = schedule->durations_ns;
+    sequences.singles = &e.single;
+    e.current = advise_simulate(
+        job, &(struct advise_variant){.runs = variant->runs, .lacks_faults = variant->lacks_faults},
+        none);
+    e.single = advise_simulate(job, variant,
+                               job->input.rates.types | none |
+                                   (e.has_history ? ADVISE_ONLY(SCENARIO_FAILURE_SCENARIO) : 0));
+    e.sequences = advise_simulate(job, &sequences, has_sequences ? job->input.rates.types : 0);
+    for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
+        by_job[i] = estimate_job(&e, i);
+    }
+}
+
+void advise_monthly_add(struct advise_monthly *sum, const struct advise_monthly *month)
+{
+    sum->runs += month->runs;
+    sum->failures += month->failures;
+    for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        sum->failures_of[type] += month->failures_of[type];
+    }
+    sum->added_slot_ns += month->added_slot_ns;
+    for (int i = 0; i < ADVISE_TOTALS; i++) {
+        // Jobs share their seeds, so their errors are taken to add up in full.
+        sum->totals[i] += month->totals[i];
+        sum->margins[i] += month->margins[i];
+    }
+}
+
+double advise_monthly_usd(const struct advise_monthly *month, const struct advise_rates *rates)
+{
+    return (month->totals[ADVISE_TOTAL_LOST_NS] + month->added_slot_ns) / (double)NS_PER_HOUR *
+               rates->slot_hour_usd +
+           month->totals[ADVISE_TOTAL_LOG_NANOUSD] / 1e9;
+}

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The options that must move with a varied timeout, so that each row is a working configuration.
+#ifndef RECOUP_COMMANDS_ADVISE_DEPENDENTS_H
+#define RECOUP_COMMANDS_ADVISE_DEPENDENTS_H
+
+#include "commands/advise/advice.h"
+#include "loader/sweep/sweep.h"
+
+// Whether a sweep, which may be NULL, sets one of the timeouts that depend on each other in another
+// way than by a list of durations. No other timeout can then follow it.
+bool advice_has_unlisted_timeout(const struct scenario_sweep *sweep);
+// Appends an axis of a sweep as an item of `axes` with the key `with-fixes`, if other options move
+// with it.
+void advice_draft_dependents(const struct advice *advice, const struct scenario_sweep *sweep,
+                             const struct scenario_axis *axis, struct scenario_sweep_draft *axes);
+// Whether a sweep, which may be NULL, varies an option of a restart strategy that the job has and
+// that the fixes would replace.
+bool advice_varies_restart_strategy(const struct hazard_context *context,
+                                    const struct scenario_sweep *sweep);
+
+#endif

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The steps of `recoup advise`, in order.
+#include <string.h>
+
+#include "commands/advise/advice.h"
+
+// Nothing shows what a fix does to the rows of a sink that can duplicate them.
+static void choose_without_job(struct advice *advice)
+{
+    struct advice_choice choice = advice->choice;
+
+    choice.has_fixes = !advice_lacks_output_test(advice);
+    advice_build_plan(advice, &choice, &advice->plan);
+}
+
+enum advise_status advice_find_plan(struct advice *advice, const struct advise_input *input)
+{
+    struct advise_job *job = &advice->job;
+
+    memset(advice, 0, sizeof(*advice));
+    if (advise_job_open(job, input) != ADVISE_OK) {
+        return job->status;
+    }
+    advice_propose(advice, NULL);
+    if (input->path == NULL) {
+        choose_without_job(advice);
+        advice_review_plan(advice);
+        return job->status;
+    }
+    advice_tune(advice);
+    advice_decide(advice);
+    advice_review_plan(advice);
+    return job->status;
+}
+
+enum advise_status advice_find(struct advice *advice, const struct advise_input *input)
+{
+    if (advice_find_plan(advice, input) != ADVISE_OK || input->path == NULL) {
+        return advice->job.status;
+    }
+    if (input->wants_details) {
+        advice_review_runs(advice);
+        advice_find_alternatives(advice);
+    }
+    if (input->wants_gains) {
+        advice_measure_gains(&advice->job, &advice->plan, &advice->gains);
+    }
+    for (enum advice_row_id id = 0; id < ADVICE_ROWS; id++) {
+        if (id == advice->chosen || advice_offers_row(advice, id)) {
+            advice->rows[id].month = advice_estimate_month(
+                advice, &(struct advise_variant){.plan = &advice->rows[id].plan,
+                                                 .compacts = id == ADVICE_COMPACTED});
+        }
+    }
+    advice_find_remedies(advice);
+    return advice->job.status;
+}

@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "commands/advise/fleet/decision.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "hazards/check.h"
+#include "loader/flink_keys.h"
+#include "util/allocate.h"
+
+// A rule can turn job recovery off in any row, so the plan tells the kind, and not the row.
+static enum fleet_kind kind_of(const struct advice *advice)
+{
+    const struct hazard_context context = advice_context_with_plan(advice);
+    struct hazard_finding unused = {0};
+    struct hazard_check check = {.context = &context, .finding = &unused};
+
+    if (advice->chosen == ADVICE_CURRENT) {
+        return FLEET_NO_FIXES;
+    }
+    if (!hazard_recovers(&check)) {
+        return FLEET_NO_RECOVERY;
+    }
+    return advice->chosen == ADVICE_NO_XRS ? FLEET_NO_XRS : FLEET_ALL_FIXES;
+}
+
+enum advice_row_id fleet_kind_row(enum fleet_kind kind)
+{
+    static const enum advice_row_id rows[FLEET_KINDS] = {ADVICE_ALL_FIXES, ADVICE_NO_XRS,
+                                                         ADVICE_NO_RECOVERY, ADVICE_CURRENT};
+
+    return rows[kind];
+}
+
+// An option can have several places, and a later fix can set it again.
+static bool is_final(const struct hazard_report *plan, const struct hazard_option *option)
+{
+    const struct hazard_option *first = NULL;
+
+    for (uint32_t i = 0; first == NULL && i < plan->n_findings; i++) {
+        const struct hazard_fix *fix = &plan->findings[i].fix;
+
+        for (uint32_t k = 0; first == NULL && k < fix->n_options; k++) {
+            if (strcmp(fix->options[k].key, option->key) == 0 &&
+                !hazard_plan_sets_again(plan, &fix->options[k])) {
+                first = &fix->options[k];
+            }
+        }
+    }
+    return first == option;
+}
+
+// Writes each option of a plan once, and returns the array, which the caller frees.
+static const struct hazard_option **list_options(const struct hazard_report *plan, uint32_t *n)
+{
+    const size_t most = HAZARD_OPTIONS_MAX + HAZARD_FURTHER_PLACES_MAX;
+    const struct hazard_option **options = util_calloc(plan->n_findings * most + 1, sizeof(void *));
+
+    *n = 0;
+    for (uint32_t i = 0; i < plan->n_findings; i++) {
+        const struct hazard_fix *fix = &plan->findings[i].fix;
+
+        for (uint32_t k = 0; k < fix->n_options; k++) {
+            if (is_final(plan, &fix->options[k])) {
+                options[(*n)++] = &fix->options[k];
+            }
+        }
+    }
+    return options;
+}
+
+void fleet_decision_write(const struct advice *advice, struct util_text *bytes)
+{
+    struct fleet_decision head;
+    struct hazard_overrides sets = {0};
+
+    // The padding is stored too.
+    memset(&head, 0, sizeof(head));
+    const struct hazard_option **options = list_options(&advice->plan, &head.n_options);
+
+    advice_get_outcome(advice, &head.outcome);
+    head.kind = kind_of(advice);
+    head.must_decide = advice_asks_to_decide(advice);
+    for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
+        hazard_overrides_add_fix(&sets, &advice->job.context, &advice->plan.findings[i].fix);
+    }
+    for (uint32_t i = 0; i < sets.n_sets; i++) {
+        head.sets_size += (uint32_t)strlen(sets.sets[i]) + 1;
+    }
+    util_text_bytes(bytes, (const char *)&head, sizeof(head));
+    for (uint32_t i = 0; i < head.n_options; i++) {
+        struct fleet_option option = {{0}, {0}};
+
+        (void)snprintf(option.key, sizeof(option.key), "%s", options[i]->key);
+        (void)snprintf(option.value, sizeof(option.value), "%s", options[i]->value);
+        util_text_bytes(bytes, (const char *)&option, sizeof(option));
+    }
+    for (uint32_t i = 0; i < sets.n_sets; i++) {
+        util_text_bytes(bytes, sets.sets[i], strlen(sets.sets[i]) + 1);
+    }
+    hazard_overrides_release(&sets);
+    free((void *)options);
+}
+
+struct fleet_decision *fleet_decision_read(const void *bytes, size_t size)
+{
+    struct fleet_decision head;
+
+    if (size < sizeof(head)) {
+        return NULL;
+    }
+    memcpy(&head, bytes, sizeof(head));
+    if (head.kind >= FLEET_KINDS || !advice_outcome_is_valid(&head.outcome) ||
+        size != sizeof(head) + (uint64_t)head.n_options * sizeof(*head.options) + head.sets_size ||
+        (head.sets_size > 0 && ((const char *)bytes)[size - 1] != '\0')) {
+        return NULL;
+    }
+    struct fleet_decision *decision = memcpy(util_malloc(size), bytes, size);
+
+    for (uint32_t i = 0; i < head.n_options; i++) {
+        decision->options[i].key[HAZARD_VALUE_SIZE - 1] = '\0';
+        decision->options[i].value[HAZARD_VALUE_SIZE - 1] = '\0';
+    }
+    return decision;
+}
+
+void fleet_decision_overrides(const struct fleet_decision *decision,
+                              struct hazard_overrides *overrides)
+{
+    const char *sets = (const char *)(decision->options + decision->n_options);
+
+    for (const char *set = sets; set < sets + decision->sets_size; set += strlen(set) + 1) {
+        hazard_overrides_add(overrides, "%s", set);
+    }
+}
+
+// --- differences ---------------------------------------------------------------------------------
+
+static bool sets_key(const struct fleet_decision *decision, const char *key)
+{
+    for (uint32_t i = 0; i < decision->n_options; i++) {
+        if (strcmp(decision->options[i].key, key) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// The shared values were fitted to all jobs of their kind. A decision hides the JVM's options.
+static bool is_covered(const struct fleet_option *own, const struct hazard_option *const *shared,
+                       uint32_t n_shared, bool is_same_kind)
+{
+    for (uint32_t i = 0; i < n_shared; i++) {
+        if (strcmp(shared[i]->key, own->key) == 0) {
+            return is_same_kind || strcmp(shared[i]->value, own->value) == 0 ||
+                   (scenario_flink_has_xrs(own->value) && scenario_flink_has_xrs(shared[i]->value));
+        }
+    }
+    return false;
+}
+
+struct fleet_difference *fleet_decision_compare(const struct fleet_decision *decision,
+                                                const struct hazard_report *plan,
+                                                enum fleet_kind shared, uint32_t *n)
+{
+    const bool is_same_kind = decision->kind == shared;
+    uint32_t n_shared;
+    const struct hazard_option **options = list_options(plan, &n_shared);
+    struct fleet_difference *differences =
+        util_calloc((size_t)n_shared + decision->n_options + 1, sizeof(*differences));
+
+    *n = 0;
+    for (const struct fleet_option *own = decision->options;
+         own < decision->options + decision->n_options; own++) {
+        if (!is_covered(own, options, n_shared, is_same_kind)) {
+            differences[(*n)++] = (struct fleet_difference){own->key, own->value};
+        }
+    }
+    for (uint32_t i = 0; !is_same_kind && i < n_shared; i++) {
+        if (!sets_key(decision, options[i]->key)) {
+            differences[(*n)++] = (struct fleet_difference){options[i]->key, NULL};
+        }
+    }
+    free((void *)options);
+    return differences;
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The advice that each job of a fleet gets alone, and what follows from it for the shared options.
+#ifndef RECOUP_COMMANDS_ADVISE_FLEET_DECISION_H
+#define RECOUP_COMMANDS_ADVISE_FLEET_DECISION_H
+
+#include "commands/advise/outcome.h"
+
+// Jobs of one kind can share their options.
+enum fleet_kind { FLEET_ALL_FIXES, FLEET_NO_XRS, FLEET_NO_RECOVERY, FLEET_NO_FIXES, FLEET_KINDS };
+
+struct fleet_option {
+    char key[HAZARD_VALUE_SIZE];
+    char value[HAZARD_VALUE_SIZE];
+};
+
+struct fleet_decision { // plain data: it is copied between processes, and stored
+    struct advice_outcome outcome;
+    uint32_t kind;    // enum fleet_kind
+    bool must_decide; // the owner, between failures and duplicate rows
+    uint32_t n_options;
+    uint32_t sets_size; // of the overrides that follow the options, each with a final zero
+    struct fleet_option options[];
+};
+
+// How a job's options must differ from the shared ones.
+struct fleet_difference {
+    const char *key;
+    const char *value; // NULL: the shared option is to be left out
+};
+
+// Appends the decision of an advice that has a plan. Its JVM options must be hidden.
+void fleet_decision_write(const struct advice *advice, struct util_text *bytes);
+// Returns a copy of such bytes, which the caller frees; NULL if they are malformed.
+struct fleet_decision *fleet_decision_read(const void *bytes, size_t size);
+// Appends the overrides that simulate its options.
+void fleet_decision_overrides(const struct fleet_decision *decision,
+                              struct hazard_overrides *overrides);
+// Returns the differences from a shared plan that was made for jobs of the kind `shared`, and their
+// number in `n`. They point into the arguments. The caller frees the array.
+struct fleet_difference *fleet_decision_compare(const struct fleet_decision *decision,
+                                                const struct hazard_report *plan,
+                                                enum fleet_kind shared, uint32_t *n);
+// Returns the row of the advice that stands for a kind.
+enum advice_row_id fleet_kind_row(enum fleet_kind kind);
+
+#endif

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The part of a fleet's screen about the jobs that need other options than the shared ones.
+#include <inttypes.h>
+
+#include "commands/advise/fleet/answer.h"
+#include "util/shown.h"
+
+#define NAMES_MAX 3u // in a sentence
+
+static void add_name(const struct fleet_job *job, uint32_t index, struct util_text *names)
+{
+    if (index < NAMES_MAX) {
+        util_text_add(names, index > 0 ? ", " : "");
+        util_shown(names, job->name);
+    }
+}
+
+// Appends a sentence that ends with the names, and releases them.
+static void add_names(const char *lead, struct util_text *names, uint32_t n,
+                      struct document *document)
+{
+    struct util_text text = {0};
+
+    if (n > 0) {
+        util_text_format(&text, "%s %s", lead, util_text_string(names));
+        if (n > NAMES_MAX) {
+            util_text_format(&text, " and %" PRIu32 " more", n - NAMES_MAX);
+        }
+        util_text_char(&text, '.');
+    }
+    document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+    util_text_release(names);
+}
+
+void fleet_add_exception_names(const struct fleet_answer *a, struct document *document)
+{
+    struct util_text names = {0};
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < a->n_exceptions; i++) {
+        add_name(&a->jobs[a->exceptions[i].job], i, &names);
+    }
+    add_names("The shared options do not suit every job. See below for those of", &names,
+              a->n_exceptions, document);
+    for (uint32_t i = 0; i < a->n_order; i++) {
+        if (a->jobs[a->order[i]].decision->must_decide) {
+            add_name(&a->jobs[a->order[i]], n++, &names);
+        }
+    }
+    add_names("These jobs would fail less often if you accepted duplicate rows, as `recoup "
+              "advise JOB` explains:",
+              &names, n, document);
+}
+
+static void describe_exception(const struct fleet_job *job, const struct fleet_exception *exception,
+                               struct util_text *text)
+{
+    const struct fleet_difference *end = exception->differences + exception->n_differences;
+    const char *lead = "  Leave out:\n";
+
+    util_text_add(text, "For ");
+    util_shown(text, job->name);
+    util_text_format(text, " (%s):\n", advice_row_label(fleet_kind_row(job->decision->kind)));
+    for (const struct fleet_difference *one = exception->differences; one < end; one++) {
+        if (one->value != NULL) {
+            util_text_add(text, one == exception->differences ? "  Set:\n    " : "    ");
+            util_shown(text, one->key);
+            util_text_add(text, ": ");
+            util_shown(text, one->value);
+        } else {
+            util_text_format(text, "%s    ", lead);
+            util_shown(text, one->key);
+            lead = "";
+        }
+        util_text_char(text, '\n');
+    }
+}
+
+void fleet_add_exceptions(const struct fleet_answer *a, struct document *document)
+{
+    for (uint32_t i = 0; i < a->n_exceptions && i < FLEET_TOP; i++) {
+        struct util_text text = {0};
+
+        describe_exception(&a->jobs[a->exceptions[i].job], &a->exceptions[i], &text);
+        document_add(document, DOCUMENT_VERBATIM, DOCUMENT_SHORTEST, NULL, &text);
+    }
+    if (a->n_exceptions > FLEET_TOP) {
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
+                        "%" PRIu32 " more jobs need other options; --format json lists all.",
+                        a->n_exceptions - FLEET_TOP);
+    }
+}

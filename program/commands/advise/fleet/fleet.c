@@ -1,0 +1,373 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "commands/advise/fleet/fleet.h"
+
+#include <sqlite3.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "commands/advise/cells/sequence.h"
+#include "commands/advise/fleet/parts.h"
+#include "database/parts.h"
+#include "util/allocate.h"
+
+// --- the plan ------------------------------------------------------------------------------------
+
+static bool shares_options(const struct fleet *fleet, const struct fleet_job *job)
+{
+    return job->facts.state == FLEET_JOB && job->decision != NULL &&
+           job->decision->kind == fleet->shared;
+}
+
+// Of equally common kinds, that with the fewest fixes: an overlooked exception then does no harm.
+static enum fleet_kind find_common_kind(const struct fleet *fleet)
+{
+    uint32_t counts[FLEET_KINDS] = {0};
+    enum fleet_kind common = 0;
+    for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+        if (fleet->jobs[i].facts.state == FLEET_JOB && fleet->jobs[i].decision != NULL) {
+            counts[fleet->jobs[i].decision->kind]++;
+        }
+    }
+    for (enum fleet_kind kind = 0; kind < FLEET_KINDS; kind++) {
+        common = counts[kind] > 0 && counts[kind] >= counts[common] ? kind : common;
+    }
+    return common;
+}
+
+// The rules see the script of only one job. That must be a script that can damage the output.
+// Otherwise none is best, because its options would seem to be those of all jobs.
+static bool is_better_example(const struct fleet_facts *job, const struct fleet_facts *best)
+{
+    if (job->has_risky_script != best->has_risky_script) {
+        return job->has_risky_script;
+    }
+    if (job->has_script != best->has_script) {
+        return !job->has_script;
+    }
+    return job->properties.max_duration_ns > best->properties.max_duration_ns;
+}
+
+// Whether every job that the rule at `index` can concern suppresses it, and at least one does.
+static bool is_suppressed_by_all(const struct fleet *fleet, uint32_t index)
+{
+    const bool is_for_sinks = hazard_at(index) == hazard_of_root(MODEL_ROOT_SINK_TWICE);
+    // A job that keeps its recovery cannot have such a rule without suppressing it.
+    const bool is_settled =
+        hazard_at(index)->rules_out_recovery && fleet->shared < FLEET_NO_RECOVERY;
+    bool is_suppressed = false;
+    for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+        const struct fleet_facts *facts = &fleet->jobs[i].facts;
+        if (!shares_options(fleet, &fleet->jobs[i]) ||
+            (is_for_sinks && !hazard_can_duplicate(&facts->properties))) {
+            continue;
+        }
+        if (!facts->suppresses[index] && !is_settled) {
+            return false;
+        }
+        is_suppressed |= facts->suppresses[index];
+    }
+    return is_suppressed;
+}
+
+// One job's comments must not accept a risk for the others.
+static void share_comments(struct fleet *fleet)
+{
+    const struct config *shared = fleet->options.input.config;
+    struct advise_job *job = &fleet->advice.job;
+    struct hazard_context of_shared = job->context;
+    uint32_t n = 0;
+    of_shared.config = shared;
+    fleet->comments =
+        util_calloc((size_t)shared->n_allowances + hazard_count(), sizeof(*fleet->comments));
+    for (; n < shared->n_allowances; n++) {
+        fleet->comments[n] = shared->allowances[n];
+    }
+    for (uint32_t i = 0; i < hazard_count(); i++) {
+        if (is_suppressed_by_all(fleet, i) && !hazard_is_suppressed(&of_shared, hazard_at(i))) {
+            const struct config_allowance *own =
+                hazard_find_suppression(&job->context, hazard_at(i));
+            const struct config_allowance others = {.rule = hazard_at(i)->name,
+                                                    .until = "9999-12-31",
+                                                    .reason = "the jobs accept it",
+                                                    .path = fleet->options.folder};
+            fleet->comments[n++] = own != NULL ? *own : others;
+        }
+    }
+    fleet->config = *job->scenario.flink;
+    fleet->config.allowances = fleet->comments;
+    fleet->config.n_allowances = n;
+    job->context.config = job->scenario.flink = &fleet->config;
+}
+
+// Gives the advice the merged properties of the jobs that share its options. One of them supplies
+// what the configuration leaves open, such as the storage, and is returned. Returns NULL without a
+// job or after an error.
+static const struct fleet_job *open_jobs(struct fleet *fleet)
+{
+    const struct fleet_job *example = NULL;
+    struct hazard_job all = {0};
+    bool has_own_faults = false;
+    for (const struct fleet_job *job = fleet->jobs; job < fleet->jobs + fleet->n_jobs; job++) {
+        has_own_faults |= job->facts.state == FLEET_JOB && job->facts.has_own_faults;
+        if (!shares_options(fleet, job)) {
+            continue;
+        }
+        if (example == NULL || is_better_example(&job->facts, &example->facts)) {
+            example = job;
+        }
+        hazard_job_merge(&all, &job->facts.properties);
+    }
+    if (example == NULL || fleet->advice.job.status != ADVISE_OK) {
+        return NULL;
+    }
+    advise_job_release(&fleet->advice.job);
+    enum advise_status status = fleet_job_open(fleet, example, &fleet->example, &fleet->advice.job);
+    fleet->advice.job.context.job = all;
+    if (status == ADVISE_OK) {
+        share_comments(fleet);
+    }
+    fleet->advice.job.fleet =
+        (struct advise_fleet){fleet->n_jobs, has_own_faults, fleet_pass_simulate, fleet};
+    return status == ADVISE_OK ? example : NULL;
+}
+
+// The pooled runs only describe the choice, because they would let many jobs outvote the harm to
+// one. Returns false and leaves no plan if the runs could not be completed.
+static bool adopt_plan(struct advice *advice, const struct fleet_job *example)
+{
+    advice_propose(advice, NULL);
+    advice_decide(advice);
+    if (advice->job.status == ADVISE_OK) {
+        advice_set_outcome(advice, &example->decision->outcome);
+        advice_review_plan(advice);
+    }
+    return advice->job.status == ADVISE_OK;
+}
+
+// --- its effect on each job ----------------------------------------------------------------------
+
+static struct advise_variant variant_of(const struct advice *advice, uint32_t configuration)
+{
+    const struct hazard_report *plan = &advice->plan;
+    return (struct advise_variant){.plan = configuration != FLEET_TODAY ? plan : NULL,
+                                   .omitted =
+                                       configuration >= FLEET_WITHOUT
+                                           ? plan->findings[configuration - FLEET_WITHOUT].hazard
+                                           : NULL};
+}
+
+static const struct advise_cell *crashes_of(struct advice *advice, uint32_t configuration)
+{
+    const struct advise_variant variant = variant_of(advice, configuration);
+    return advise_simulate(&advice->job, &variant, ADVISE_ONLY(SCENARIO_FAILURE_KILLED))
+        .of[SCENARIO_FAILURE_KILLED];
+}
+
+// Flink can reject the job without one of its fixes, and it then has no duration and no delay.
+static int64_t mean_of(const struct run_summary *summary, enum run_cost cost)
+{
+    return summary->costs[cost].n > 0 ? advise_whole(summary->costs[cost].mean) : 0;
+}
+
+static struct fleet_case summarize(struct advise_job *job, const struct advise_cell *cell,
+                                   const struct advise_cell *recommended, uint32_t index)
+{
+    struct run_summary summary = advise_summarize_job(job, cell, index);
+    struct stats_difference later =
+        advise_compare_job(recommended, cell, index).costs[RUN_COST_EFFECTIVE_DELAY];
+    uint32_t wrong = summary.outcomes.counts[MODEL_OUTCOME_WRONG_OUTPUT];
+    return (struct fleet_case){.runs = summary.outcomes.runs,
+                               .unfinished = summary.outcomes.bad - wrong,
+                               .wrong_output = wrong,
+                               .faultless_ns = mean_of(&summary, RUN_COST_FAULTLESS),
+                               .delay_ns = mean_of(&summary, RUN_COST_EFFECTIVE_DELAY),
+                               .lost_ns = mean_of(&summary, RUN_COST_LOST_WORK),
+                               .later_ns = later.n > 0 ? advise_whole(later.mean) : 0,
+                               .later_sd_ns = later.n > 1 ? advise_whole(later.sd) : 0};
+}
+
+static void measure_crashes(struct fleet *fleet, uint32_t n_cases)
+{
+    struct advice *advice = &fleet->advice;
+    const struct advise_cell *recommended = crashes_of(advice, FLEET_LINES);
+    for (uint32_t c = 0; c < n_cases; c++) {
+        const struct advise_cell *cell = crashes_of(advice, c);
+        for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+            struct fleet_job *job = &fleet->jobs[i];
+            if (c == 0 && job->facts.state == FLEET_JOB) {
+                job->cases = util_calloc(n_cases, sizeof(*job->cases));
+            }
+            if (job->cases == NULL) {
+                continue;
+            }
+            job->cases[c] = summarize(&advice->job, cell, recommended, i);
+            if (job->facts.makespan_ns <= 0) {
+                job->facts.makespan_ns = job->cases[FLEET_TODAY].faultless_ns;
+            }
+        }
+    }
+}
+
+static void skip_if_too_exposed(struct fleet_job *job, const struct advise_rates *rates)
+{
+    if (job->cases != NULL &&
+        advise_exposure_of(rates, job->facts.makespan_ns, job->facts.workers).total >
+            ADVISE_SEQUENCE_EXPOSURE_MAX) {
+        job->facts.state = FLEET_OUT;
+        (void)snprintf(
+            job->facts.message, sizeof(job->facts.message),
+            "the rates give it over %.0f failures in each run; a rate is per process and "
+            "month",
+            ADVISE_SEQUENCE_EXPOSURE_MAX);
+    }
+}
+
+static void measure_months(struct fleet *fleet, uint32_t n_cases, int64_t period_ns)
+{
+    struct advise_job *job = &fleet->advice.job;
+    size_t n = (size_t)fleet->n_jobs + 1;
+    int64_t *durations_ns = util_calloc(n, sizeof(*durations_ns));
+    uint32_t *workers = util_calloc(n, sizeof(*workers));
+    uint64_t *slots = util_calloc(n, sizeof(*slots));
+    struct advise_monthly *months = util_calloc(n, sizeof(*months));
+    for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+        const struct fleet_facts *facts = &fleet->jobs[i].facts;
+        skip_if_too_exposed(&fleet->jobs[i], &job->input.rates);
+        durations_ns[i] = facts->state == FLEET_JOB ? facts->makespan_ns : 0;
+        workers[i] = facts->workers;
+        slots[i] = facts->slots;
+    }
+    for (uint32_t c = 0; c < n_cases; c++) {
+        const struct advise_variant variant = variant_of(&fleet->advice, c);
+        advise_monthly_estimate(job, &variant,
+                                &(struct advise_schedule){period_ns, durations_ns, workers, slots},
+                                months);
+        for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+            if (fleet->jobs[i].cases != NULL) {
+                fleet->jobs[i].cases[c].month = months[i];
+            }
+        }
+    }
+    free(durations_ns);
+    free(workers);
+    free(slots);
+    free(months);
+}
+
+// Leaves `cases` only to the jobs that have all of them.
+static void measure(struct fleet *fleet, int64_t period_ns)
+{
+    uint32_t n_cases = FLEET_WITHOUT + fleet->advice.plan.n_findings;
+    bool has_rates = fleet->options.input.rates.types != 0;
+    measure_crashes(fleet, n_cases);
+    if (has_rates) {
+        measure_months(fleet, n_cases, period_ns);
+    }
+    for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+        struct fleet_job *job = &fleet->jobs[i];
+        for (uint32_t c = 0; job->cases != NULL && c < n_cases; c++) {
+            if (job->facts.state != FLEET_JOB || job->cases[c].runs == 0 ||
+                (has_rates && job->cases[c].month.runs <= 0)) {
+                free(job->cases);
+                job->cases = NULL;
+            }
+        }
+    }
+}
+
+// --- the whole -----------------------------------------------------------------------------------
+
+// Loads the configuration with a trivial job, so that its errors are reported only once.
+static bool check_configuration(struct fleet *fleet)
+{
+    struct advise_input input = fleet->options.input;
+    util_text_add(&fleet->probe_text,
+                  "version: 1\nname: probe\ncluster: {workers: 1, slots: 1}\n"
+                  "job: {stages: [{name: work, parallelism: 1, duration: 1 s}]}\n");
+    fleet->probe =
+        (struct scenario_overrides){.text = &fleet->probe_text, .held = input.overrides->held};
+    input.overrides = &fleet->probe;
+    input.path = "probe";
+    return advise_job_open(&fleet->advice.job, &input) == ADVISE_OK;
+}
+
+// Returns whether there is an answer, and sets the message otherwise.
+static bool conclude(struct fleet *fleet)
+{
+    const struct advise_job *job = &fleet->advice.job;
+    struct database *database = &fleet->store.database;
+    const char *message;
+    if (database->code != SQLITE_OK) {
+        database_fail(database, database->code);
+    }
+    if (database->message.size > 0) {
+        message = util_text_string(&database->message);
+        fleet->refused = database->refused;
+    } else if (job->status == ADVISE_INVALID) {
+        message =
+            job->rejected.n_errors > 0 ? job->rejected.errors[0].text : "invalid configuration";
+        fleet->refused = true;
+    } else {
+        return job->status != ADVISE_ABORTED;
+    }
+    (void)snprintf(fleet->message, sizeof(fleet->message), "%s", message);
+    return false;
+}
+
+bool fleet_run(struct fleet *fleet, const struct fleet_options *options,
+               struct fleet_answer *answer)
+{
+    memset(fleet, 0, sizeof(*fleet));
+    fleet->options = *options;
+    if (!check_configuration(fleet)) {
+        return conclude(fleet);
+    }
+    if (!fleet_files_find(fleet)) {
+        fleet->refused = true;
+        return false;
+    }
+    fleet->advice.job.fleet.n_jobs = fleet->n_jobs;
+    fleet->options.input.seeds = advise_few_runs(&fleet->advice.job);
+    fleet->advice.job.fleet.n_jobs = 1;
+    answer->runs = fleet->options.input.seeds;
+    answer->jobs = fleet->jobs;
+    answer->n_jobs = fleet->n_jobs;
+    answer->advice = &fleet->advice;
+    const bool is_open = fleet_store_open(&fleet->store, options->database, &fleet->options.input);
+    if (is_open) {
+        fleet_pass_read(fleet);
+        answer->period_ns = options->input.rates.period_ns > 0
+                                ? options->input.rates.period_ns
+                                : fleet_recorded_period_ns(fleet->jobs, fleet->n_jobs);
+        fleet_pass_decide(fleet);
+        answer->shared = fleet->shared = find_common_kind(fleet);
+        const struct fleet_job *example = open_jobs(fleet);
+        if (example != NULL && adopt_plan(&fleet->advice, example)) {
+            measure(fleet, answer->period_ns);
+        }
+    }
+    answer->interrupted = fleet->advice.job.status == ADVISE_INTERRUPTED;
+    if (is_open && (fleet->advice.job.status == ADVISE_OK || answer->interrupted)) {
+        fleet_store_write(&fleet->store, answer);
+    }
+    bool ok = conclude(fleet);
+    database_close(&fleet->store.database);
+    return ok;
+}
+
+void fleet_release(struct fleet *fleet)
+{
+    advice_release(&fleet->advice);
+    fleet_source_release(&fleet->example);
+    free(fleet->comments);
+    util_text_release(&fleet->probe_text);
+    for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+        free(fleet->jobs[i].name);
+        free(fleet->jobs[i].scenario);
+        free(fleet->jobs[i].decision);
+        free(fleet->jobs[i].cases);
+    }
+    free(fleet->jobs);
+    memset(fleet, 0, sizeof(*fleet));
+}

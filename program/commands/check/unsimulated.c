@@ -1,0 +1,343 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "commands/check/unsimulated.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "database/identity.h"
+#include "loader/flink_keys.h"
+#include "loader/loader.h"
+#include "loader/redact.h"
+#include "util/array.h"
+#include "util/input/input.h"
+#include "util/names.h"
+#include "util/shown.h"
+
+#define DIGEST "digest "
+#define NOT_RECORDED "not recorded"
+#define CHANGES_SHOWN 10u
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+
+// --- what is recorded ----------------------------------------------------------------------------
+
+static bool is_simulated(const char *key)
+{
+    const struct scenario_flink_key *row = scenario_flink_keys_find(key);
+
+    return row != NULL
+               ? (row->option.flags & (SCENARIO_NOT_MODELLED | SCENARIO_NO_EFFECT)) == 0
+               : util_starts_with(key, "recoup.") || strcmp(key, SCENARIO_REPLICAS_KEY) == 0;
+}
+
+// A running cluster reports new values of these after every start.
+static bool is_address(const char *key)
+{
+    static const char *const endings[] = {"address", "host", "port", "tmpdir", "id"};
+    size_t size = strlen(key);
+
+    for (size_t i = 0; i < COUNT(endings); i++) {
+        size_t n = strlen(endings[i]);
+
+        if (size > n && strcmp(key + size - n, endings[i]) == 0 &&
+            strchr(".-", key[size - n - 1]) != NULL) {
+            return true;
+        }
+    }
+    return util_starts_with(key, "$internal.");
+}
+
+static bool is_listed(const char *key)
+{
+    return !is_simulated(key) && !is_address(key) && !scenario_key_is_secret(key);
+}
+
+// Users choose the names below these, so a secret may have any name.
+static bool is_passed_on(const char *key)
+{
+    static const char *const prefixes[] = {
+        "containerized.", "external-resource.", "flink.", "fs.", "s3.", "security."};
+    static const char *const parts[] = {".reporter.", ".env.", "job-parameters", "authorization"};
+    bool found = !config_key_is_flink(key);
+
+    for (size_t i = 0; i < COUNT(prefixes); i++) {
+        found = found || util_starts_with(key, prefixes[i]);
+    }
+    for (size_t i = 0; i < COUNT(parts); i++) {
+        found = found || strstr(key, parts[i]) != NULL;
+    }
+    return found;
+}
+
+static bool is_quantity(const char *value)
+{
+    return strlen(value) < CHECK_OPTION_VALUE_SIZE && scenario_is_quantity(value);
+}
+
+// Appends the words of a value that can hold no secret. Of JVM options, these are the flags of the
+// JVM itself, except -Xrs, which is simulated.
+static void add_harmless_words(const char *key, const char *value, struct util_text *words)
+{
+    bool is_jvm = util_starts_with(key, "env.java.") && strstr(key, "opts") != NULL;
+
+    if (!is_jvm && scenario_key_is_secret(value)) {
+        util_text_add(words, NOT_RECORDED);
+        return;
+    }
+    for (const char *at = value; *(at += strspn(at, " \t\r\n\"'")) != '\0';) {
+        size_t size = strcspn(at, " \t\r\n\"'");
+        bool is_xrs = size == strlen("-Xrs") && util_starts_with(at, "-Xrs");
+
+        if (!is_jvm ||
+            (util_starts_with(at, "-X") && !is_xrs && scenario_secret_end(at, size) == NULL)) {
+            util_text_add(words, words->size > 0 ? " " : "");
+            util_text_bytes(words, at, size);
+        }
+        at += size;
+    }
+}
+
+// A reader masks what looks like another option in a value, as in "orders run_mode=full". The value
+// counts as written, unless that hints at a secret.
+static const char *value_of(const struct config_setting *setting)
+{
+    bool is_masked = setting->unmasked == NULL || scenario_hints_at_secret(setting->unmasked);
+
+    return is_masked ? setting->value : setting->unmasked;
+}
+
+// Appends the value of a key, or those of each process if they differ.
+static void add_values(const struct config *config, const char *key, struct util_text *values)
+{
+    const char *previous = NULL;
+
+    for (enum config_role role = CONFIG_MASTER; role <= CONFIG_CLIENT; role++) {
+        const struct config_setting *setting = config_find(config, role, key);
+        const char *value = setting != NULL ? value_of(setting) : NULL;
+
+        if (value != NULL && (previous == NULL || strcmp(previous, value) != 0)) {
+            add_harmless_words(key, value, values);
+            previous = value;
+        }
+    }
+}
+
+// A digest of 16 bits shows a change, and is too short to confirm a guessed value.
+static void put_digest(struct util_text *values, char out[CHECK_OPTION_VALUE_SIZE])
+{
+    char digest[DATABASE_KEY_SIZE];
+    const char *text = util_text_string(values);
+
+    scenario_mask_urls(values->data, values->size);
+    size_t kept = 0;
+    for (size_t i = 0; i < values->size; i++) { // the number of stars is the length of a secret
+        if (text[i] != '*') {
+            values->data[kept++] = text[i];
+        }
+    }
+    values->size = kept;
+    text = util_text_string(values);
+    database_key(&text, 1, digest);
+    (void)snprintf(out, CHECK_OPTION_VALUE_SIZE, DIGEST "%.4s", digest);
+}
+
+static void put_value(const struct config *config, const char *key,
+                      char out[CHECK_OPTION_VALUE_SIZE])
+{
+    struct util_text values = {0};
+
+    add_values(config, key, &values);
+    if (is_quantity(util_text_string(&values))) {
+        (void)snprintf(out, CHECK_OPTION_VALUE_SIZE, "%s", util_text_string(&values));
+    } else {
+        put_digest(&values, out);
+    }
+    util_text_release(&values);
+}
+
+static const struct check_option *find(const struct check_arguments *options, const char *key)
+{
+    for (uint32_t i = 0; i < options->count; i++) {
+        if (strcmp(options->list[i].key, key) == 0) {
+            return &options->list[i];
+        }
+    }
+    return NULL;
+}
+
+static void add(struct check_arguments *options, const struct check_option *option)
+{
+    if (find(options, option->key) != NULL) {
+        return;
+    }
+    UTIL_ARRAY_RESERVE(options->list, options->capacity, options->count + 1);
+    options->list[options->count++] = *option;
+}
+
+static void add_option(struct check_arguments *options, const struct config *config,
+                       const char *key)
+{
+    struct check_option option = {.value = NOT_RECORDED};
+
+    // What follows an unusual character may be a misplaced value.
+    for (size_t i = 0; i + 1 < sizeof(option.key) && key[i] != '\0' &&
+                       (isalnum((unsigned char)key[i]) || strchr("._-", key[i]) != NULL);
+         i++) {
+        option.key[i] = key[i];
+    }
+    if (!is_passed_on(key)) {
+        put_value(config, key, option.value);
+    }
+    bool is_empty = option.key[0] == '\0' || option.value[0] == '\0';
+    if (!is_empty && is_listed(option.key)) {
+        add(options, &option);
+    }
+}
+
+// --- the list in a baseline ----------------------------------------------------------------------
+
+static void add_recorded(struct check_arguments *options, const char *line)
+{
+    const char *equals = strstr(line, CHECK_OPTION_EQUALS);
+    struct check_option option;
+
+    if (equals == NULL || options->count > LIMIT_CONFIG_SETTINGS) {
+        return;
+    }
+    const char *value = equals + strlen(CHECK_OPTION_EQUALS);
+
+    (void)snprintf(option.key, sizeof(option.key), "%.*s", (int)(equals - line), line);
+    (void)snprintf(option.value, sizeof(option.value), "%s", value);
+    // A later release may simulate the option.
+    if (is_listed(option.key)) {
+        add(options, &option);
+    }
+}
+
+// --- changes -------------------------------------------------------------------------------------
+
+struct change {
+    const char *key;
+    const char *kind;           // "added", "removed" or "changed"
+    const char *before, *after; // NULL: not set, or the value is not recorded
+};
+
+static const char *shown_value(const struct check_option *option)
+{
+    return option != NULL && is_quantity(option->value) ? option->value : NULL;
+}
+
+// Gets the next change. `cursor` starts at 0. Returns false at the end.
+static bool next_change(const struct check_unsimulated *options, uint32_t *cursor,
+                        struct change *change)
+{
+    while (options->is_recorded && *cursor < options->before.count + options->after.count) {
+        uint32_t i = (*cursor)++;
+        bool is_old = i < options->before.count;
+        const char *key = is_old ? options->before.list[i].key
+                                 : options->after.list[i - options->before.count].key;
+        const struct check_option *before = find(&options->before, key);
+        const struct check_option *after = find(&options->after, key);
+
+        if (before == NULL ||
+            (is_old && (after == NULL || strcmp(before->value, after->value) != 0))) {
+            const char *kind = before == NULL ? "added" : after == NULL ? "removed" : "changed";
+
+            *change = (struct change){key, kind, shown_value(before), shown_value(after)};
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool affects_recovery(const char *key)
+{
+    const struct scenario_flink_key *row = scenario_flink_keys_find(key);
+
+    return row != NULL && (row->option.flags & SCENARIO_NOT_MODELLED) != 0;
+}
+
+// Whether the scenario gives an option that affects recovery another value than Flink's default.
+static bool is_not_modelled(const struct scenario *scenario, const char *key)
+{
+    const struct scenario_baseline_list keys = {scenario->not_modelled, scenario->n_not_modelled};
+
+    return scenario_baseline_lists(&keys, key);
+}
+
+void check_unsimulated_compare(struct check_unsimulated *options, const struct scenario *scenario,
+                               const struct scenario_baseline *baseline)
+{
+    const struct config *config = scenario->flink;
+    struct change change;
+
+    *options = (struct check_unsimulated){0};
+    options->is_recorded = baseline != NULL && baseline->lists_unsimulated;
+    for (uint32_t i = 0; options->is_recorded && i < baseline->unsimulated.count; i++) {
+        add_recorded(&options->before, baseline->unsimulated.items[i]);
+    }
+    for (uint32_t i = 0; config != NULL && i < config->n_settings; i++) {
+        if (is_listed(config->settings[i].key)) {
+            add_option(&options->after, config, config->settings[i].key);
+        }
+    }
+    for (uint32_t cursor = 0; next_change(options, &cursor, &change);) {
+        options->n_changes++;
+        options->may_affect_recovery |=
+            affects_recovery(change.key) &&
+            (find(&options->before, change.key) != NULL || is_not_modelled(scenario, change.key));
+    }
+    options->may_affect_recovery |= !options->is_recorded && scenario->n_not_modelled > 0;
+}
+
+void check_unsimulated_release(struct check_unsimulated *options)
+{
+    free(options->before.list);
+    free(options->after.list);
+    *options = (struct check_unsimulated){0};
+}
+
+void check_unsimulated_text(const struct check_unsimulated *options, const char *head,
+                            struct util_text *text)
+{
+    struct change change;
+
+    for (uint32_t cursor = 0, n = 0; n < CHANGES_SHOWN && next_change(options, &cursor, &change);
+         n++) {
+        util_text_format(text, "%s%s, but not simulated: ", head, change.kind);
+        util_shown(text, change.key);
+        if (change.after != NULL) {
+            util_text_format(text, ": %s", change.after);
+        }
+        if (change.before != NULL) {
+            util_text_format(text, " (was %s)", change.before);
+        }
+        util_text_char(text, '\n');
+    }
+    if (options->n_changes > CHANGES_SHOWN) {
+        util_text_format(text, "%sand %" PRIu32 " more; check --format json lists all changes\n",
+                         head, options->n_changes - CHANGES_SHOWN);
+    }
+}
+
+void check_unsimulated_json(const struct check_unsimulated *options, struct util_json *json)
+{
+    struct change change;
+
+    if (!options->is_recorded) {
+        util_json_null(json);
+        return;
+    }
+    util_json_array(json);
+    for (uint32_t cursor = 0; next_change(options, &cursor, &change);) {
+        util_json_object(json);
+        util_json_put_string(json, "key", change.key);
+        util_json_put_string(json, "change", change.kind);
+        util_json_put_string(json, "before", change.before);
+        util_json_put_string(json, "after", change.after);
+        util_json_end_object(json);
+    }
+    util_json_end_array(json);
+}

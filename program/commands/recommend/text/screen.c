@@ -1,0 +1,507 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The screen of a sweep. With stored advice, that gives the answer and the options. Otherwise the
+// screen names the best row, and the command that gives the options.
+#include <inttypes.h>
+#include <string.h>
+
+#include "commands/recommend/stored/original.h"
+#include "commands/recommend/text/text.h"
+#include "database/source_digest.h"
+#include "experiment/run/cut_off.h"
+#include "loader/vocabulary.h"
+#include "models/version.h"
+#include "util/shell.h"
+#include "util/shown.h"
+
+#define COMMAND_VALUES_MAX 12u // of an axis that a command lists
+
+// --- the answer ----------------------------------------------------------------------------------
+
+static void describe_gap(const struct ranking *t, struct util_text *text)
+{
+    switch (t->gap) {
+    case RANKING_EARLIER_RULE:
+        util_text_add(text, "an earlier rule decided this sweep");
+        break;
+    case RANKING_INCOMPLETE:
+        util_text_add(text, t->grid->is_interrupted
+                                ? "the sweep has not ended"
+                                : "runs are missing, as in a shard or after --where");
+        break;
+    case RANKING_NO_SETTINGS:
+        util_text_add(text, "the sweep varies no setting");
+        break;
+    case RANKING_FEW_HITS:
+        run_hits_describe_lack(ranking_sampled_point(t)->faults.hits, text);
+        util_text_add(text, " (--runs)");
+        break;
+    case RANKING_NO_FAILURE:
+        util_text_add(text, "no run met a failure; add --failure crash");
+        break;
+    case RANKING_ALL_DROPPED:
+        util_text_add(text, "every row is ruled out");
+        break;
+    case RANKING_ONE_MOMENT:
+        util_text_format(text,
+                         "every run fails %s, which can make the worst value look best; add "
+                         "--failure crash",
+                         t->setup.moment);
+        break;
+    case RANKING_UNMEASURED:
+        util_text_add(text, "the other failure types have not run; repeat the sweep's command "
+                            "with this database as --db");
+        break;
+    case RANKING_NO_GAP:
+        break;
+    }
+}
+
+void selection_describe_untuned(const struct selection *selection, struct util_text *text)
+{
+    util_text_add(text, "No setting is tuned, because ");
+    describe_gap(&selection->rankings[selection->shown], text);
+    util_text_char(text, '.');
+}
+
+static const struct document_block *find_answer(const struct document *document)
+{
+    for (uint32_t i = 0; i < document->n_blocks; i++) {
+        if (document->blocks[i].kind == DOCUMENT_ANSWER) {
+            return &document->blocks[i];
+        }
+    }
+    return NULL;
+}
+
+// A sweep file without fixes can only choose between rows that all have the job's known issues.
+static bool has_failing_best(const struct selection *selection)
+{
+    const struct ranking *t = &selection->rankings[selection->shown];
+
+    return selection->advice.screen.n_blocks == 0 && t->fails_sweep && !t->grid->has_fixes &&
+           t->grid->points[t->best].outcomes.bad > 0;
+}
+
+bool selection_opens_with_rows(const struct selection *selection)
+{
+    return selection->advice.screen.n_blocks == 0 ||
+           (!selection->grid->is_stepwise &&
+            selection->rankings[selection->shown].gap == RANKING_NO_GAP);
+}
+
+void selection_describe_answer(const struct selection *selection, struct util_text *text)
+{
+    const struct ranking *t = &selection->rankings[selection->shown];
+    const struct document_block *advised = find_answer(&selection->advice.screen);
+
+    if (advised != NULL) {
+        const char *end = strstr(advised->text, ". ");
+
+        util_text_bytes(text, advised->text,
+                        end != NULL ? (size_t)(end + 1 - advised->text) : strlen(advised->text));
+    } else if (has_failing_best(selection)) {
+        util_text_add(text, "Fix the failures before you tune: in the best row, ");
+        run_outcomes_explain(&t->grid->points[t->best].outcomes, text);
+        util_text_char(text, '.');
+    } else if (t->gap == RANKING_NO_SETTINGS && selection_describe_conditions(selection, text)) {
+        util_text_add(text, " The sweep varies no setting, so it recommends none.");
+    } else if (t->gap != RANKING_NO_GAP && (t->grid->is_sweep || t->grid->n_points > 1)) {
+        util_text_add(text, "No recommendation, because ");
+        describe_gap(t, text);
+        util_text_char(text, '.');
+    } else if (t->grid->n_points == 1) {
+        grid_describe(t->grid->points, NULL, text);
+    } else {
+        selection_describe_best(selection, text);
+    }
+}
+
+void selection_describe_advised_effect(const struct selection *selection, struct util_text *text)
+{
+    const struct document_block *advised = find_answer(&selection->advice.screen);
+    const char *end = advised != NULL ? strstr(advised->text, ". ") : NULL;
+
+    while (end != NULL) {
+        const char *start = end + 2;
+
+        end = strstr(start, ". ");
+        util_text_bytes(text, start, end != NULL ? (size_t)(end + 1 - start) : strlen(start));
+        util_text_char(text, '\n');
+    }
+}
+
+// No condition is a choice, so the one that ends badly most often stands for all.
+static void add_worst_condition(const struct grid *grid, struct document *document)
+{
+    const struct grid_point *worst = NULL;
+    struct util_text text = {0};
+    double highest = 0;
+
+    for (const struct grid_point *p = grid->points; p < grid->points + grid->n_points; p++) {
+        if (p->n_runs > 0 && run_outcomes_bad_share(&p->outcomes) > highest) {
+            highest = run_outcomes_bad_share(&p->outcomes);
+            worst = p;
+        }
+    }
+    if (worst != NULL) {
+        util_text_add(&text, "With ");
+        util_shown(&text, worst->label);
+        util_text_add(&text, ", ");
+        run_outcomes_explain(&worst->outcomes, &text);
+        util_text_char(&text, '.');
+        document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+    }
+}
+
+static void add_bad_runs(const struct ranking *t, struct document *document)
+{
+    const struct choice_cell cell = ranking_count(&t->grid->points[t->center]);
+    const struct run_outcomes *outcomes = &t->grid->points[t->center].outcomes;
+    struct util_text text = {0};
+
+    if (cell.bad == 0) {
+        return;
+    }
+    util_text_add(&text, t->best != GRID_NONE ? "In the best row, " : "In one row, ");
+    run_outcomes_explain(outcomes, &text);
+    util_text_char(&text, '.');
+    if (cell.wrong > outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT]) {
+        util_text_format(&text,
+                         " With the failed runs that left rows, %" PRIu32 " have wrong output.",
+                         cell.wrong);
+    }
+    document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+}
+
+static void add_answer(const struct selection *selection, struct document *document)
+{
+    const struct ranking *t = &selection->rankings[selection->shown];
+    struct util_text text = {0};
+
+    selection_describe_answer(selection, &text);
+    if (has_failing_best(selection)) {
+        document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
+        selection_add_command(selection, document);
+        return;
+    }
+    if (t->gap == RANKING_NO_GAP) {
+        selection_describe_best_gain(selection, &text);
+    } else if (t->gap == RANKING_EARLIER_RULE && t->best != GRID_NONE) {
+        util_text_add(&text, " The row that it chose is marked as best.");
+    }
+    document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
+    if (t->gap == RANKING_NO_SETTINGS) {
+        add_worst_condition(selection->grid, document);
+    } else {
+        add_bad_runs(t, document);
+    }
+}
+
+static void add_varied_answer(const struct selection *selection, struct document *document)
+{
+    const struct ranking *t = &selection->rankings[selection->shown];
+    struct util_text text = {0};
+
+    selection_describe_best(selection, &text);
+    selection_describe_best_gain(selection, &text);
+    if (t->recommended != t->best && t->recommended != t->grid->current) {
+        util_text_add(&text, " The advice below tries every failure type, and has other "
+                             "options than that row.");
+    } else if (t->recommended != t->best) {
+        util_text_add(&text, " The advice below does not use that row.");
+    }
+    document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
+    add_bad_runs(t, document);
+}
+
+// --- the command ---------------------------------------------------------------------------------
+
+static void add_argument(const char *option, const char *path, const char *values,
+                         struct util_text *text)
+{
+    struct util_text word = {0};
+    const char *name = scenario_option_short_name(path);
+
+    util_shown(&word, name != NULL ? name : path);
+    util_text_char(&word, '=');
+    util_shown(&word, values);
+    util_text_format(text, " --%s ", option);
+    util_shell_word(text, util_text_string(&word));
+    util_text_release(&word);
+}
+
+static void add_failure(const struct ranking *t, struct util_text *text)
+{
+    if (t->grid->changes_faults && t->setup.failure < SCENARIO_FAILURE_SCENARIO &&
+        t->setup.failure != SCENARIO_FAILURE_KILLED && t->setup.failure != SCENARIO_FAILURE_NONE) {
+        util_text_format(text, " --failure %s", scenario_failure_info(t->setup.failure)->word);
+    }
+}
+
+// Lists the settings of the sweep again, or those of its best row, each behind `option`.
+static void add_settings(const struct ranking *t, const char *option, bool has_all,
+                         struct util_text *text)
+{
+    const struct grid *grid = t->grid;
+
+    for (uint32_t a = 0; a < grid->n_axes; a++) {
+        const struct grid_axis *axis = &grid->axes[a];
+        const struct grid_point *center = &grid->points[t->center];
+        const bool lists_all = has_all && axis->n_values <= COMMAND_VALUES_MAX;
+        struct util_text values = {0};
+
+        if (!ranking_is_set(grid, center, a) ||
+            (!has_all && grid->fixed != GRID_NONE &&
+             grid->points[grid->fixed].values[a] == center->values[a])) {
+            continue;
+        }
+        for (uint32_t v = 0; v < axis->n_values; v++) {
+            if (lists_all || v == center->values[a]) {
+                util_text_format(&values, "%s%s", values.size > 0 ? "," : "",
+                                 grid_stored_value(grid, a, v));
+            }
+        }
+        add_argument(option, axis->path, util_text_string(&values), text);
+        for (uint32_t k = 0; k < center->settings[a].n_with; k++) {
+            add_argument(option, center->settings[a].with[k].path, center->settings[a].with[k].text,
+                         text);
+        }
+        util_text_release(&values);
+    }
+}
+
+void selection_describe_command(const struct selection *selection, struct util_text *text)
+{
+    const struct ranking *t = &selection->rankings[selection->shown];
+    const struct grid *grid = t->grid;
+
+    if (selection->advice.screen.n_blocks > 0 || !grid->is_sweep) {
+        return;
+    }
+    if (t->gap == RANKING_EARLIER_RULE) {
+        original_command(grid, "sweep", text);
+        if (!grid->is_stepwise) {
+            add_settings(t, "vary", true, text);
+        }
+        add_failure(t, text);
+    } else if (selection_has_own_options(selection)) {
+        original_command(grid, "advise", text);
+        add_settings(t, "set", false, text);
+        util_text_add(text, " --no-tune");
+    } else if (t->gap == RANKING_NO_GAP && t->best == grid->fixed) {
+        original_command(grid, "advise", text);
+    } else if (t->gap == RANKING_NO_GAP) {
+        original_command(grid, "sweep", text);
+        add_settings(t, "vary", false, text);
+        add_failure(t, text);
+    }
+}
+
+void selection_add_command(const struct selection *selection, struct document *document)
+{
+    const struct ranking *t = &selection->rankings[selection->shown];
+    struct util_text command = {0};
+    const char *lead = t->gap == RANKING_EARLIER_RULE ? "For today's advice, sweep again:"
+                       : selection_has_own_options(selection)
+                           ? "They have met only the sweep's failures. Once they are set, this "
+                             "command tries the other types, and prints any further fixes:"
+                       : has_failing_best(selection)
+                           ? "This command prints the fixes:"
+                           : "This command also tries the other failure types and the fixes of "
+                             "known issues, and prints the options to paste:";
+
+    selection_add_own_options(selection, document);
+    selection_describe_command(selection, &command);
+    if (t->gap == RANKING_INCOMPLETE && t->grid->resume_command[0] != '\0') {
+        lead = "To resume the sweep, run:";
+        util_shown(&command, t->grid->resume_command);
+    }
+    if (command.size > 0) {
+        document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, "%s", lead);
+    }
+    document_add(document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, NULL, &command);
+}
+
+// --- notes ---------------------------------------------------------------------------------------
+
+void selection_describe_staleness(const struct grid *grid, struct util_text *text)
+{
+    if (grid->model != 0 && grid->model < MODEL_VERSION) {
+        util_text_format(text,
+                         "These results come from model version %" PRIu32 ", and this release "
+                         "has version %u. For current results, run the sweep again into another "
+                         "database.",
+                         grid->model, (unsigned)MODEL_VERSION);
+    } else if (database_sources_differ(grid->source_digest)) {
+        util_text_add(text, "These results come from a build with another source digest. For "
+                            "current results, run the sweep again into another database.");
+    } else if (grid->mixes_sources) {
+        util_text_add(text, "These runs mix builds with different source digests, so "
+                            "differences may come from the code.");
+    } else {
+        original_describe_change(grid, text);
+    }
+}
+
+// Appends a warning for each reason to distrust the result, such as missing runs.
+static void selection_add_warnings(const struct selection *selection, struct document *document)
+{
+    const struct grid *grid = selection->grid;
+    const struct ranking *t = &selection->rankings[selection->shown];
+    struct util_text text = {0};
+
+    if (selection->advice.screen.n_blocks > 0 && t->gap != RANKING_NO_GAP) {
+        selection_describe_untuned(selection, &text);
+        document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+    }
+    for (enum grid_broken b = GRID_CRASHED; b < GRID_BROKEN; b++) {
+        if (grid->n_broken[b] > 0) {
+            document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
+                            "%" PRIu64 " planned runs have no result: %s.", grid->n_broken[b],
+                            grid_broken_name(b));
+        }
+    }
+    if (grid->n_bugs > 0) {
+        document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
+                        "%" PRIu64 " runs violated an invariant without a known cause. This is a "
+                        "bug in Recoup, and their results may be wrong.",
+                        grid->n_bugs);
+    }
+    run_cut_off_describe(&grid->outcomes, "some runs", &text);
+    document_add(document, DOCUMENT_WARNING,
+                 grid->outcomes.has_early_cut ? DOCUMENT_SHORTEST : DOCUMENT_VERBOSE, NULL, &text);
+}
+
+static void add_common(const struct selection *selection, struct document *document)
+{
+    const struct grid *grid = selection->grid;
+    struct util_text text = {0};
+
+    if (selection->common == GRID_NONE) {
+        return;
+    }
+    util_text_add(&text, "One setting for all conditions has ");
+    ranking_describe_values(selection->pooled, &selection->pooled->points[selection->common], NULL,
+                            " ", &text);
+    util_text_add(&text, ". For its results, run:");
+    document_add(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, NULL, &text);
+    util_text_add(&text, "recoup recommend ");
+    util_shell_file(&text, grid->database.path);
+    for (const struct grid_axis *a = grid->axes; a < grid->axes + grid->n_axes; a++) {
+        if (a->is_condition && a->n_values > 1) {
+            util_text_add(&text, " --across ");
+            util_shell_word(&text, a->name);
+        }
+    }
+    document_add(document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, NULL, &text);
+}
+
+static void add_notes(const struct selection *selection, struct document *document)
+{
+    const struct ranking *t = &selection->rankings[selection->shown];
+    const struct grid_point *center = &t->grid->points[t->center];
+    struct util_text text = {0};
+
+    selection_add_linked(selection, document);
+    add_common(selection, document);
+    loss_describe_groups(center, &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_FULL, "Lost", &text);
+    for (uint32_t i = 0; text.size == 0 && i <= selection->grid->n_points; i++) {
+        const struct grid_point *point = i == 0 ? center : &selection->grid->points[i - 1];
+
+        if (run_backlog_matters(&point->backlog)) {
+            run_backlog_describe(&point->backlog, i == 0 ? "" : " for some rows", &text);
+        }
+    }
+    document_add(document, DOCUMENT_NOTE,
+                 run_backlog_matters(&center->backlog) ? DOCUMENT_SHORTEST : DOCUMENT_FULL,
+                 "Storage", &text);
+    selection_describe_object_store(selection, &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Storage", &text);
+    selection_describe_unused_options(selection->grid, &text);
+    selection_describe_bounds(selection, &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Note", &text);
+    selection_describe_idle_faults(selection->grid, &text);
+    document_add(document, DOCUMENT_NOTE,
+                 selection_has_often_idle_fault(selection->grid) ? DOCUMENT_SHORTEST
+                                                                 : DOCUMENT_VERBOSE,
+                 "Faults", &text);
+}
+
+static void add_first_line(const char *lead, const struct util_text *lines, struct util_text *text)
+{
+    const char *end = lines->size > 0 ? memchr(lines->data, '\n', lines->size) : NULL;
+
+    if (end != NULL) {
+        util_text_format(text, "%s: %.*s.", lead, (int)(end - lines->data), lines->data);
+    }
+}
+
+static void add_result(const struct selection *selection, struct document *document)
+{
+    const struct run_judgement *result = &selection->result;
+    const struct grid *grid = selection->grid;
+    struct util_text text = {0};
+
+    if (!grid->is_sweep || grid->is_selection || grid->is_sensitivity) {
+        return;
+    }
+    if (!selection->is_judged) {
+        util_text_add(&text, "Not judged.");
+        util_text_add(&text, grid->has_earlier_rule ? ""
+                                                    : " Repeat the sweep's command with the "
+                                                      "complete database as --db.");
+    } else if (run_judgement_verdict(result) == UTIL_FAIL) {
+        add_first_line("Fail", &result->reasons, &text);
+    } else if (run_judgement_verdict(result) == UTIL_CANNOT_TELL) {
+        add_first_line("Cannot tell", &result->doubts, &text);
+    } else {
+        util_text_add(&text, selection->advice.screen.n_blocks > 0 ? "The advised options pass."
+                             : selection->rankings[selection->shown].best != GRID_NONE
+                                 ? "The best row passes."
+                                 : "Every row passes.");
+        add_first_line(" Risk", &result->warnings, &text);
+    }
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Result", &text);
+}
+
+void selection_add_evidence(const struct selection *selection, struct document *document)
+{
+    selection_add_warnings(selection, document);
+    selection_add_tables(selection, document);
+    add_notes(selection, document);
+    selection_add_timeouts(selection, document);
+}
+
+void selection_document(const struct selection *selection, struct document *document)
+{
+    const struct sweep_advice *advice = &selection->advice;
+    const uint32_t n_leading = selection_opens_with_rows(selection) ? 0 : advice->n_leading;
+
+    if (advice->screen.n_blocks == 0) {
+        add_answer(selection, document);
+    } else if (selection_opens_with_rows(selection)) {
+        add_varied_answer(selection, document);
+    } else {
+        document_append(document, &advice->screen, 0, n_leading);
+    }
+    selection_add_evidence(selection, document);
+    if (advice->screen.n_blocks > 0) {
+        document_append(document, &advice->screen, n_leading, advice->screen.n_blocks);
+    }
+    if (!has_failing_best(selection)) {
+        selection_add_command(selection, document);
+    }
+    add_result(selection, document);
+}
+
+// A user who has listed a few values expects a row for each.
+void selection_print(const struct selection *selection, const struct document *document,
+                     struct util_page *page)
+{
+    const bool is_shortened = selection->grid->is_stepwise ||
+                              (selection->n_with_runs == 1 && sweep_has_sections(selection->grid));
+
+    document_print(document, is_shortened ? DOCUMENT_SCREEN_LINES : UINT32_MAX, page);
+}

@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What a sweep says of the axes that the user has varied: their result, the options that move with
+// them, and why they may have no effect.
+#include <math.h>
+#include <sqlite3.h>
+#include <string.h>
+
+#include "commands/recommend/text/text.h"
+#include "database/grid/review.h"
+#include "loader/flink_keys.h"
+#include "util/allocate.h"
+#include "util/shown.h"
+
+#define LINKED_VALUES_MAX 6u // of more, only the first and the last are listed
+#define NOTABLE_SHARE 0.25   // of the lost work
+
+// --- the result ----------------------------------------------------------------------------------
+
+static void describe_gain(const struct ranking *t, struct util_text *text)
+{
+    static const enum grid_metric metrics[] = {GRID_LOST_WORK, GRID_DELAY, GRID_BYTES};
+    static const char *const names[] = {"lost work", "delay", "bytes written"};
+    const struct grid *grid = t->grid;
+    const char *lead = grid->fixed == grid->current ? " Against the current values: "
+                                                    : " Against the unchanged row: ";
+
+    for (size_t i = 0; i < sizeof(metrics) / sizeof(metrics[0]); i++) {
+        const struct claim change =
+            ranking_compare(&grid->points[grid->fixed], &grid->points[t->best], metrics[i]);
+
+        util_text_format(text, "%s%s ", lead, names[i]);
+        ranking_describe_change(&change, true, text);
+        lead = ", ";
+    }
+    util_text_char(text, '.');
+}
+
+void selection_describe_best(const struct selection *selection, struct util_text *text)
+{
+    const struct ranking *t = &selection->rankings[selection->shown];
+    const struct grid *grid = t->grid;
+
+    util_text_add(text, t->best != grid->fixed     ? "The best row has "
+                        : t->best == grid->current ? "The current values are best: "
+                                                   : "With the fixes, the best row keeps ");
+    ranking_describe_values(grid, &grid->points[t->best], NULL, " ", text);
+    if (selection->grid->n_conditions > 1) {
+        util_text_add(text, " for ");
+        util_shown(text, selection->grid->conditions[selection->shown].label);
+    }
+    util_text_char(text, '.');
+}
+
+void selection_describe_best_gain(const struct selection *selection, struct util_text *text)
+{
+    const struct ranking *t = &selection->rankings[selection->shown];
+
+    if (t->grid->fixed != GRID_NONE && t->best != t->grid->fixed) {
+        describe_gain(t, text);
+    }
+}
+
+static double mean_loss(const struct grid_point *point)
+{
+    return point->all[GRID_LOST_WORK].mean;
+}
+
+bool selection_describe_conditions(const struct selection *selection, struct util_text *text)
+{
+    const struct grid *whole = selection->grid;
+    const struct util_unit work = sweep_find_unit(whole, GRID_LOST_WORK);
+    const struct util_unit delay = sweep_find_unit(whole, GRID_DELAY);
+    const struct grid_point *ends[2] = {NULL, NULL}; // with the least and the most lost work
+
+    for (uint32_t c = 0; c < whole->n_conditions; c++) {
+        if (selection_has_runs(selection, c)) {
+            const struct grid_point *point =
+                &whole->points[whole->conditions[c].points[selection->rankings[c].center]];
+
+            ends[0] = ends[0] == NULL || mean_loss(point) < mean_loss(ends[0]) ? point : ends[0];
+            ends[1] = ends[1] == NULL || mean_loss(point) >= mean_loss(ends[1]) ? point : ends[1];
+        }
+    }
+    if (ends[0] == ends[1]) {
+        return false;
+    }
+    for (size_t i = 0; i < 2; i++) {
+        util_text_format(text, "%s%s with ", i == 0 ? "Lost work ranges from " : " to ",
+                         util_estimate_in(NULL, work, mean_loss(ends[i]), (double)NAN).text);
+        util_shown(text, whole->conditions[ends[i]->condition].label);
+    }
+    for (size_t i = 0; i < 2; i++) {
+        util_text_format(
+            text, "%s%s", i == 0 ? ". Their delays are " : " and ",
+            util_estimate_in(NULL, delay, ends[i]->all[GRID_DELAY].mean, (double)NAN).text);
+    }
+    util_text_char(text, '.');
+    return true;
+}
+
+// --- options that move with an axis --------------------------------------------------------------
+
+// The value of a path in the rows that have one value of an axis, or NULL.
+static const char *find_linked(const struct grid *grid, uint32_t axis, uint32_t value,
+                               const char *path)
+{
+    for (uint32_t i = 0; i < grid->n_points; i++) {
+        const struct grid_setting *setting = &grid->points[i].settings[axis];
+
+        if (grid->points[i].values[axis] != value || !ranking_is_in_grid(grid, i)) {
+            continue;
+        }
+        for (uint32_t k = 0; k < setting->n_with; k++) {
+            if (strcmp(setting->with[k].path, path) == 0) {
+                return setting->with[k].text;
+            }
+        }
+    }
+    return NULL;
+}
+
+static void describe_linked(const struct grid *grid, uint32_t a, const char *path,
+                            struct util_text *text)
+{
+    const struct grid_axis *axis = &grid->axes[a];
+    const char *key = scenario_flink_key_of_path(path);
+    const uint32_t step = axis->n_values > LINKED_VALUES_MAX ? axis->n_values - 1 : 1;
+    const char *separator = ": ";
+
+    util_shown(text, key != NULL ? key : path);
+    util_text_add(text, " moves with ");
+    util_shown(text, grid_axis_title(axis));
+    for (uint32_t v = 0; v < axis->n_values; v += step) {
+        const char *linked = find_linked(grid, a, v, path);
+        char value[UTIL_UNITS_SIZE];
+
+        if (linked != NULL) {
+            util_text_add(text, separator);
+            util_shown(text, linked);
+            util_text_add(text, " at ");
+            util_shown(text, grid_value(axis, v, value));
+            separator = ", ";
+        }
+    }
+    util_text_char(text, '.');
+}
+
+void selection_add_linked(const struct selection *selection, struct document *document)
+{
+    const struct ranking *t = &selection->rankings[selection->shown];
+    const struct grid *grid = t->grid;
+
+    for (uint32_t a = 0; a < grid->n_axes; a++) {
+        const struct grid_setting *setting = &grid->points[t->center].settings[a];
+
+        for (uint32_t k = 0; ranking_is_varied(&grid->axes[a]) && k < setting->n_with; k++) {
+            struct util_text text = {0};
+
+            describe_linked(grid, a, setting->with[k].path, &text);
+            document_add(document, DOCUMENT_NOTE,
+                         grid->is_stepwise ? DOCUMENT_VERBOSE : DOCUMENT_SHORTEST, "Linked", &text);
+        }
+    }
+}
+
+// --- a flat sweep --------------------------------------------------------------------------------
+
+void selection_describe_object_store(const struct selection *selection, struct util_text *text)
+{
+    const struct ranking *t = &selection->rankings[selection->shown];
+    const struct grid_point *center = &t->grid->points[t->center];
+    const double share = loss_group_ns(center, LOSS_NOT_STORED) / fmax(1, mean_loss(center));
+    bool varies_log = false;
+    struct grid_review review;
+
+    for (uint32_t a = 0; a < t->grid->n_axes; a++) {
+        varies_log |= t->grid->axes[a].is_log_setting && ranking_is_varied(&t->grid->axes[a]);
+    }
+    if (!varies_log || share < NOTABLE_SHARE) {
+        return;
+    }
+    const int code = grid_review_init(&review, t->grid, center);
+
+    if (code != SQLITE_OK) {
+        util_fatal(sqlite3_errstr(code));
+    }
+    if (review.restored && review.scenario.config.storage.durable_at == RECOUP_DURABLE_AT_CLOSE) {
+        util_text_format(text,
+                         "An object store such as S3 keeps events only once their stage ends, "
+                         "which no pause or flush interval changes. To lose up to %.0f%% less "
+                         "work, move high-availability.storageDir to HDFS.",
+                         100 * share);
+    }
+    grid_review_release(&review);
+}

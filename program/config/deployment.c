@@ -1,0 +1,340 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Manifests of the Kubernetes operator. A deployment with a job is a cluster for this job alone.
+#include <ctype.h>
+#include <string.h>
+
+#include "config/parts.h"
+
+#define QUANTITY_DIGITS_MAX 19 // they fit into 64 bits
+
+static struct config_workload operator_workload(const struct config_document *document,
+                                                uint32_t map, uint32_t spec)
+{
+    // A session job names its cluster. A blue-green deployment has two clusters and so no name.
+    bool own = strcmp(config_node_text(document, map, "kind"), "FlinkDeployment") == 0;
+    return (struct config_workload){
+        .kind = CONFIG_WORKLOAD_OPERATOR,
+        .name = own ? config_metadata_text(document, map, "name")
+                    : config_node_text(document, spec, "deploymentName"),
+        .namespace_name = config_metadata_text(document, map, "namespace")};
+}
+
+const char *config_version_text(struct config_reader *reader, const char *version)
+{
+    char *text = scenario_copy_text(reader->memory, version[0] == 'v' ? version + 1 : version);
+    for (char *at = strchr(text, '_'); at != NULL; at = strchr(at, '_')) {
+        *at = '.';
+    }
+    return text;
+}
+
+// The cluster that a session job is sent to, where the file describes it.
+static uint32_t session_of(const struct config_reader *reader, const char *name)
+{
+    for (uint32_t i = 0; i < reader->n_clusters; i++) {
+        if (name[0] != '\0' && strcmp(reader->clusters[i].config.name, name) == 0) {
+            return i;
+        }
+    }
+    return UINT32_MAX;
+}
+
+static void settings_read(struct config_reader *reader, uint32_t cluster,
+                          const struct config_document *document, uint32_t spec, const char *path,
+                          bool of_job)
+{
+    uint32_t settings = config_node_value(document, spec, "flinkConfiguration");
+    const struct config_node *node = &document->nodes[settings != UINT32_MAX ? settings : spec];
+    struct config_block block = {.wrapper = CONFIG_WRAPPER_DEPLOYMENT,
+                                 .style = config_manifest_style(reader),
+                                 .path = path,
+                                 .line = config_node_key_line(document, spec, "flinkConfiguration"),
+                                 .indent = node->column - 1,
+                                 .writable = true,
+                                 .of_job = of_job};
+    if (settings == UINT32_MAX || (node->kind == CONFIG_NODE_SCALAR && node->size == 0)) {
+        block.indent = document->nodes[spec].column + 1;
+        block.layout = settings == UINT32_MAX ? CONFIG_LAYOUT_ABSENT : CONFIG_LAYOUT_LINES;
+    } else if (node->kind == CONFIG_NODE_SCALAR) {
+        config_embedded_read(reader, cluster, &block, "flink-conf.yaml", node);
+        return;
+    }
+    uint32_t index = config_block_add(reader, cluster, &block);
+    if (settings != UINT32_MAX && node->kind == CONFIG_NODE_MAP) {
+        config_map_read(reader, cluster, index, document, settings, false);
+    }
+}
+
+// The operator lays jobManager.podTemplate over the podTemplate of all pods.
+static enum config_namespace process_namespace(const struct config_document *document,
+                                               uint32_t spec)
+{
+    const uint32_t owners[] = {spec, config_node_value(document, spec, "jobManager")};
+    enum config_namespace found = CONFIG_NAMESPACE_UNSET;
+    for (size_t i = 0; i < sizeof(owners) / sizeof(owners[0]); i++) {
+        uint32_t pod = config_node_field(document, owners[i], "podTemplate", "spec");
+        found =
+            config_namespace_of(config_node_text(document, pod, "shareProcessNamespace"), found);
+    }
+    return found;
+}
+
+static void field_add(struct config_reader *reader, uint32_t cluster, uint32_t block,
+                      const struct config_document *document, uint32_t section,
+                      struct config_setting setting)
+{
+    const struct config_node *node = config_node_key(document, section, setting.field);
+    setting.line = node->line;
+    setting.column = node->column;
+    setting.block = block;
+    config_setting_add(reader, cluster, &setting);
+}
+
+// The operator overwrites parallelism.default with the slots of taskManager.replicas, or else with
+// job.parallelism.
+static void parallelism_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
+                             const struct config_document *document, uint32_t spec)
+{
+    uint32_t replicas = config_node_field(document, spec, "taskManager", "replicas");
+    uint32_t node = config_node_field(document, spec, "job", "parallelism");
+    struct config_setting setting = {.key = "parallelism.default", .field = "parallelism"};
+    uint64_t slots = 1;
+    if (replicas != UINT32_MAX && config_node_value(document, spec, "job") != UINT32_MAX) {
+        const struct config_setting *given = config_find(
+            &reader->clusters[cluster].config, CONFIG_ALL, "taskmanager.numberOfTaskSlots");
+        slots = given != NULL ? config_count(given->value, 1) : 1;
+        node = replicas;
+        setting.field = "replicas";
+        setting.field_unit = slots;
+    }
+    uint64_t count = node != UINT32_MAX ? slots * config_count(document->nodes[node].text, 0) : 0;
+    if (count != 0) {
+        setting.value = scenario_print(reader->memory, "%llu", (unsigned long long)count);
+        const char *section = node == replicas ? "taskManager" : "job";
+        field_add(reader, cluster, block, document, config_node_value(document, spec, section),
+                  setting);
+    }
+}
+
+// In standalone mode, the operator starts taskManager.replicas TaskManagers and no more.
+static void slot_limit_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
+                            const struct config_document *document, uint32_t spec)
+{
+    struct config *config = &reader->clusters[cluster].config;
+    struct config_setting setting = {.key = "slotmanager.number-of-slots.max", .field = "replicas"};
+    const struct config_setting *slots =
+        config_find(config, CONFIG_ALL, "taskmanager.numberOfTaskSlots");
+    const struct config_setting *limit = config_find(config, CONFIG_ALL, setting.key);
+    uint32_t replicas = config_node_field(document, spec, "taskManager", "replicas");
+    if (strcmp(config_node_text(document, spec, "mode"), "standalone") != 0) {
+        return;
+    }
+    config->is_standalone = true;
+    // Without the number of slots, which the operator's defaults may set, the limit is unknown.
+    setting.field_unit = slots != NULL ? config_count(slots->value, 0) : 0;
+    uint64_t count = replicas != UINT32_MAX
+                         ? setting.field_unit * config_count(document->nodes[replicas].text, 0)
+                         : 0;
+    if (count != 0 && count < (limit != NULL ? config_count(limit->value, 0) : INT32_MAX)) {
+        setting.value = scenario_print(reader->memory, "%llu", (unsigned long long)count);
+        field_add(reader, cluster, block, document,
+                  config_node_value(document, spec, "taskManager"), setting);
+    }
+}
+
+// The operator accepts Flink's sizes, and otherwise quantities of Kubernetes such as 2Gi or 1.5G.
+// Returns those in bytes, and any other text as it is.
+static const char *memory_text(struct config_reader *reader, const char *text)
+{
+    static const char units[] = "kmgt";
+    uint64_t digits = 0;
+    uint64_t divisor = 1;
+    bool has_point = false;
+    const char *at = text;
+    for (; at - text < QUANTITY_DIGITS_MAX && (isdigit((unsigned char)*at) || *at == '.'); at++) {
+        divisor *= has_point ? 10 : 1;
+        has_point = has_point || *at == '.';
+        digits = *at == '.' ? digits : digits * 10 + (uint64_t)(*at - '0');
+    }
+    at += strspn(at, " ");
+    const char *unit = *at != '\0' ? strchr(units, tolower((unsigned char)*at)) : NULL;
+    bool is_binary = unit != NULL && tolower((unsigned char)at[1]) == 'i';
+    const char *rest = unit != NULL ? at + (is_binary ? 2 : 1) : "?";
+    rest += tolower((unsigned char)*rest) == 'b' ? 1 : 0;
+    if (digits == 0 || *rest != '\0' || (!is_binary && !has_point)) {
+        return text;
+    }
+    for (const char *power = units; power <= unit; power++) {
+        if (digits > UINT64_MAX / 1024) {
+            return text;
+        }
+        digits *= is_binary ? 1024 : 1000;
+    }
+    return scenario_print(reader->memory, "%llub", (unsigned long long)(digits / divisor));
+}
+
+// The operator overwrites the process size with the JobManager's resources.
+static void memory_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
+                        const struct config_document *document, uint32_t spec)
+{
+    uint32_t master = config_node_value(document, spec, "jobManager");
+    const uint32_t sections[] = {config_node_field(document, master, "resources", "requests"),
+                                 config_node_field(document, master, "resources", "limits"),
+                                 config_node_value(document, master, "resource")};
+    for (size_t i = 0; i < sizeof(sections) / sizeof(sections[0]); i++) {
+        const char *text = config_node_text(document, sections[i], "memory");
+        if (text[0] != '\0') {
+            field_add(reader, cluster, block, document, sections[i],
+                      (struct config_setting){.key = "jobmanager.memory.process.size",
+                                              .value = memory_text(reader, text),
+                                              .field = "memory"});
+            return;
+        }
+    }
+}
+
+// The operator of Amazon EMR on EKS has its own fields for Kubernetes HA.
+static void emr_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
+                     const struct config_document *document, uint32_t spec)
+{
+    uint32_t section = config_node_value(document, spec, "jobManager");
+    uint32_t enabled = config_node_field(document, spec, "jobManager", "highAvailabilityEnabled");
+    uint32_t directory = config_node_field(document, spec, "jobManager", "storageDir");
+    if (enabled != UINT32_MAX && strcmp(document->nodes[enabled].text, "true") == 0) {
+        field_add(reader, cluster, block, document, section,
+                  (struct config_setting){.key = "high-availability.type",
+                                          .value = "kubernetes",
+                                          .field = "highAvailabilityEnabled"});
+    } else if (enabled != UINT32_MAX) {
+        config_key_remove(reader, cluster, "high-availability.type");
+    }
+    if (directory != UINT32_MAX && document->nodes[directory].size != 0) {
+        field_add(reader, cluster, block, document, section,
+                  (struct config_setting){.key = "high-availability.storageDir",
+                                          .value = document->nodes[directory].text,
+                                          .field = "storageDir"});
+    }
+}
+
+void config_fields_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
+                        const struct config_document *document, uint32_t spec)
+{
+    parallelism_read(reader, cluster, block, document, spec);
+    slot_limit_read(reader, cluster, block, document, spec);
+    memory_read(reader, cluster, block, document, spec);
+    emr_read(reader, cluster, block, document, spec);
+}
+
+bool config_deployment_read(struct config_reader *reader, const struct config_document *document,
+                            uint32_t map)
+{
+    const char *kind = config_node_text(document, map, "kind");
+    bool session_job = strcmp(kind, "FlinkSessionJob") == 0;
+    bool blue_green = strcmp(kind, "FlinkBlueGreenDeployment") == 0;
+    if (!session_job && !blue_green && strcmp(kind, "FlinkDeployment") != 0) {
+        return false;
+    }
+    uint32_t spec = config_node_value(document, map, "spec");
+    const char *path = "spec.flinkConfiguration";
+    if (blue_green) {
+        spec = config_node_field(document, spec, "template", "spec");
+        path = "spec.template.spec.flinkConfiguration";
+    }
+    if (spec == UINT32_MAX || document->nodes[spec].kind != CONFIG_NODE_MAP) {
+        config_complain(reader, true, document->nodes[map].line, document->nodes[map].column,
+                        "this %s has no spec", kind);
+        return true;
+    }
+    uint32_t cluster = session_job
+                           ? session_of(reader, config_node_text(document, spec, "deploymentName"))
+                           : UINT32_MAX;
+    if (cluster == UINT32_MAX) {
+        cluster = config_cluster_add(reader, config_metadata_text(document, map, "name"),
+                                     document->nodes[map].line);
+        struct config *config = &reader->clusters[cluster].config;
+        uint32_t master = config_node_value(document, spec, "jobManager");
+        const char *replicas = config_node_text(document, master, "replicas");
+        config->kubernetes_hint = CONFIG_HINT_MANIFEST;
+        config->jobmanager = config->taskmanager = operator_workload(document, map, spec);
+        config->version =
+            config_version_text(reader, config_node_text(document, spec, "flinkVersion"));
+        if (config->version[0] != '\0') {
+            config_version_from_image(reader, config, config_node_text(document, spec, "image"));
+        }
+        config->masters = config_count(replicas, 1);
+        config->has_default_masters = replicas[0] == '\0';
+        config->is_fragment = session_job;
+        config->session = session_job ? config_node_text(document, spec, "deploymentName") : NULL;
+        uint32_t job = config_node_value(document, spec, "job");
+        const char *upgrade = config_node_text(document, job, "upgradeMode");
+        config->streams = strcmp(upgrade, "savepoint") == 0 || strcmp(upgrade, "last-state") == 0;
+        config->mode =
+            !session_job && job != UINT32_MAX ? CONFIG_MODE_APPLICATION : CONFIG_MODE_SESSION;
+        if (session_job && !reader->is_layer) {
+            config_complain(reader, false, document->nodes[map].line, document->nodes[map].column,
+                            "this job's session cluster '%s' is not in this file, so its options "
+                            "are unknown; specify both files",
+                            config_node_text(document, spec, "deploymentName"));
+        }
+    }
+    if (session_job && config_node_value(document, spec, "flinkConfiguration") != UINT32_MAX &&
+        reader->clusters[cluster].session_jobs++ == 1) {
+        config_complain(reader, false, document->nodes[map].line, document->nodes[map].column,
+                        "the options of all jobs of session '%s' are merged, and the last value "
+                        "wins; to check a job alone, put it in a file with the session",
+                        reader->clusters[cluster].config.name);
+    }
+    if (!session_job) {
+        reader->clusters[cluster].config.process_namespace = process_namespace(document, spec);
+    }
+    uint32_t block = reader->clusters[cluster].config.n_blocks;
+    settings_read(reader, cluster, document, spec, path, session_job);
+    config_fields_read(reader, cluster, block, document, spec);
+    return true;
+}
+
+// --- ConfigMap -----------------------------------------------------------------------------------
+
+bool config_config_map_read(struct config_reader *reader, const struct config_document *document,
+                            uint32_t map)
+{
+    if (strcmp(config_node_text(document, map, "kind"), "ConfigMap") != 0) {
+        return false;
+    }
+    uint32_t data = config_node_value(document, map, "data");
+    const struct config_node *files = data != UINT32_MAX ? &document->nodes[data] : NULL;
+    uint32_t cluster = UINT32_MAX;
+    for (uint32_t i = 0; files != NULL && files->kind == CONFIG_NODE_MAP && i + 1 < files->n;
+         i += 2) {
+        const char *name = document->nodes[files->items[i]].text;
+        const struct config_node *text = &document->nodes[files->items[i + 1]];
+        uint32_t known = 0;
+        uint32_t other = 0;
+        struct config_text inner = config_inner_text(reader, text);
+        config_lines_known(&inner, &known, &other);
+        if (strcmp(name, "config.yaml") != 0 && strcmp(name, "flink-conf.yaml") != 0 &&
+            known <= other) {
+            continue;
+        }
+        if (strcmp(name, "config.yaml") == 0 &&
+            config_node_value(document, data, "flink-conf.yaml") != UINT32_MAX) {
+            config_complain(reader, false, text->line, text->column,
+                            "config.yaml is ignored, as Flink 1.x does when flink-conf.yaml "
+                            "exists; Flink 2.x reads only config.yaml, so keep one of the two");
+            continue;
+        }
+        if (cluster == UINT32_MAX) {
+            cluster = config_cluster_add(reader, config_metadata_text(document, map, "name"),
+                                         document->nodes[map].line);
+            reader->clusters[cluster].config.kubernetes_hint = CONFIG_HINT_MANIFEST;
+            reader->clusters[cluster].namespace_name =
+                config_metadata_text(document, map, "namespace");
+        }
+        struct config_block block = {.wrapper = CONFIG_WRAPPER_CONFIG_MAP,
+                                     .path = scenario_print(reader->memory, "data.%s", name),
+                                     .writable = true};
+        config_embedded_read(reader, cluster, &block, name, text);
+    }
+    return true;
+}

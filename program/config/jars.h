@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The version of a connector, as the names of its JARs show it.
+#ifndef RECOUP_CONFIG_JARS_H
+#define RECOUP_CONFIG_JARS_H
+
+// Lowers `oldest` (major * 100 + minor; 0: none so far) to the version of each Iceberg JAR in a
+// text.
+void config_note_iceberg_jars(const char *paths, unsigned *oldest);
+
+#endif

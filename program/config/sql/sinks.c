@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The tables that SQL scripts write. Options can hold secrets, so no result contains their text.
+#define _POSIX_C_SOURCE 200809L
+#include <string.h>
+#include <strings.h>
+
+#include "config/sql/scanner.h"
+#include "sim/time_units.h"
+
+static bool equals(const char *value, const char *expected)
+{
+    return value != NULL && strcasecmp(value, expected) == 0;
+}
+
+static bool is_connector(const struct scenario_connector *connector, const char *name)
+{
+    return connector != NULL && strcmp(connector->name, name) == 0;
+}
+
+// strtoll depends on the locale, which the inputs of a simulation must not.
+static int64_t read_count(const char *text)
+{
+    int64_t n = 0;
+    for (text += strspn(text, " \t+"); *text >= '0' && *text <= '9' && n <= INT32_MAX; text++) {
+        n = n * 10 + (*text - '0');
+    }
+    return n;
+}
+
+static void note_transaction_timeout(struct scanner *s, const struct table *table)
+{
+    const char *text = sql_option_of(s, table, "properties.transaction.timeout.ms");
+    int64_t ms = text != NULL ? read_count(text) : 0;
+    int64_t ns = ms > 0 && ms <= INT32_MAX ? ms * NS_PER_MS : CONFIG_TRANSACTION_TIMEOUT_NS;
+    if (s->result->transaction_timeout_ns == 0 || ns < s->result->transaction_timeout_ns) {
+        s->result->transaction_timeout_ns = ns;
+    }
+}
+
+static void read_iceberg_mode(struct scanner *s, const struct table *table,
+                              struct config_sink *sink)
+{
+    const char *hint = sql_option_of(s, table, "upsert-enabled");
+    sink->upserts =
+        equals(hint != NULL ? hint : sql_option_of(s, table, "write.upsert.enabled"), "true");
+    sink->overwrites |= sql_option_is(s, table, "overwrite-enabled", "true");
+    sink->has_commit_option = sql_symbol_of(s, sink->connector->commit_option)->is_enabled;
+}
+
+static void read_write_mode(struct scanner *s, const struct table *table, struct config_sink *sink)
+{
+    const struct scenario_connector *connector = sink->connector;
+    if (is_connector(connector, "kafka") || is_connector(connector, "kafka-upsert")) {
+        // The deprecated option wins (KafkaDynamicTableFactory).
+        const char *semantic = sql_option_of(s, table, "sink.semantic");
+        sink->is_transactional =
+            equals(semantic != NULL ? semantic : sql_option_of(s, table, "sink.delivery-guarantee"),
+                   "exactly-once");
+    } else if (is_connector(connector, "iceberg")) {
+        read_iceberg_mode(s, table, sink);
+    } else if (is_connector(connector, "hive")) {
+        sink->compacts = sql_option_is(s, table, "auto-compaction", "true");
+    } else {
+        sink->upserts = table->has_primary_key || sql_option_of(s, table, "primary-key") != NULL;
+    }
+    const char *parallelism = sql_option_of(s, table, "sink.parallelism");
+    sink->is_rebalanced = parallelism != NULL && read_count(parallelism) != 1;
+}
+
+// A retry replaces the rows of an earlier attempt only if they get the same keys.
+static void read_key(struct scanner *s, const struct table *table, struct sql_token rest,
+                     struct config_sink *sink)
+{
+    const bool is_kafka = is_connector(sink->connector, "kafka-upsert");
+    const bool needs_key =
+        is_kafka || (sink->upserts && sink->connector != NULL &&
+                     (sink->connector->upsert != NULL || is_connector(sink->connector, "iceberg")));
+    const enum key_kind kind =
+        sink->upserts || is_kafka ? sql_judge_key(s, table, rest) : KEY_REPEATS;
+    sink->has_doubtful_key = needs_key && kind == KEY_IS_DOUBTFUL;
+    if (kind == KEY_CHANGES) {
+        sink->upserts = false;
+        sink->connector = is_kafka ? scenario_connectors_find("kafka") : sink->connector;
+    }
+}
+
+static bool is_same_kind(const struct config_sink *a, const struct config_sink *b)
+{
+    return a->connector == b->connector && a->overwrites == b->overwrites &&
+           a->upserts == b->upserts && a->is_transactional == b->is_transactional &&
+           a->compacts == b->compacts && a->is_unpartitioned == b->is_unpartitioned &&
+           a->is_rebalanced == b->is_rebalanced && a->has_commit_option == b->has_commit_option &&
+           a->keeps_no_rows == b->keeps_no_rows && a->has_doubtful_key == b->has_doubtful_key;
+}
+
+static void add_sink(struct scanner *s, struct name name, const struct table *table,
+                     const struct config_sink *sink)
+{
+    struct config_sink **link = &s->result->sinks;
+    while (*link != NULL && !is_same_kind(*link, sink)) {
+        link = &(*link)->next;
+    }
+    if (*link == NULL) {
+        *link = scenario_allocate(s->memory, sizeof(**link));
+        **link = *sink;
+    }
+    struct config_table *written = scenario_allocate(s->memory, sizeof(*written));
+    *written = (struct config_table){.catalog = name.catalog,
+                                     .database = name.database,
+                                     .name = name.table,
+                                     .place = sink->place,
+                                     .next = (*link)->tables};
+    sql_read_paimon_options(s, table, written);
+    (*link)->tables = written;
+}
+
+void sql_read_sink(struct scanner *s, struct sql_token target, bool overwrites)
+{
+    struct name name = sql_take_name(s, &target);
+    struct table table = sql_qualified(s, name)->table;
+    struct config_sink sink = {.overwrites = overwrites, .place = {s->path, s->position.line}};
+    sql_add_options(s, &table, target.hint);
+    const char *identifier = sql_option_of(s, &table, "connector");
+    // A table of the legacy factories is not one of its catalog, nor of today's connector.
+    if (identifier == NULL && sql_option_of(s, &table, "connector.type") == NULL) {
+        identifier = sql_option_of(s, &sql_catalog_of(s, name.catalog)->table, "type");
+    }
+    if (identifier != NULL && !table.is_ambiguous) {
+        sink.connector = scenario_connectors_find_sql(identifier);
+        sink.keeps_no_rows = equals(identifier, "print") || equals(identifier, "blackhole");
+    }
+    // Iceberg's connector uses a table that exists already, with the partitions that it has.
+    sink.is_unpartitioned = table.is_described && !table.has_partitions &&
+                            !sql_is(target, "PARTITION") &&
+                            !sql_option_is(s, &table, "connector", "iceberg");
+    read_write_mode(s, &table, &sink);
+    read_key(s, &table, target, &sink);
+    if (sink.is_transactional) {
+        note_transaction_timeout(s, &table);
+    }
+    add_sink(s, name, &table, &sink);
+    sql_note_write(s, name, &table, target);
+}
+
+const struct config_sink *config_find_overwrite(const struct config_script *script)
+{
+    const struct config_sink *unknown = NULL; // such a table is most likely one of Hive
+    for (const struct config_sink *at = script->sinks; at != NULL; at = at->next) {
+        if (at->overwrites && at->connector == NULL) {
+            unknown = at;
+        } else if (at->overwrites && at->connector->writer == SCENARIO_WRITER_PUBLISHED) {
+            return at;
+        }
+    }
+    return unknown;
+}
+
+bool config_requests_iceberg_v2(const struct config *config, const struct config_sink *sink)
+{
+    if (!is_connector(sink->connector, "iceberg")) {
+        return false;
+    }
+    const struct config_setting *v2 =
+        config_find(config, CONFIG_CLIENT, sink->connector->commit_option);
+    // `config` has a script's last value, but a SET after the statement comes too late.
+    bool is_from_script = v2 != NULL && config->blocks[v2->block].style == CONFIG_STYLE_SQL;
+    return v2 != NULL && !is_from_script ? equals(v2->value, "true") : sink->has_commit_option;
+}
+
+bool config_predates_iceberg_v2(const struct config *config)
+{
+    unsigned flink = config_version_number(config->version);
+    return flink > 100 && flink < 119; // the image tag "1" shows no minor version
+}
+
+bool config_ignores_iceberg_v2(const struct config *config)
+{
+    unsigned iceberg = config_iceberg_version(config);
+    return config_predates_iceberg_v2(config) ||
+           (iceberg != 0 && iceberg < CONFIG_ICEBERG_V2_VERSION);
+}
+
+const struct scenario_connector *config_sink_connector(const struct config *config,
+                                                       const struct config_sink *sink)
+{
+    if (sink->is_transactional && is_connector(sink->connector, "kafka")) {
+        return scenario_connectors_find("kafka-exactly-once");
+    }
+    if (sink->connector != NULL && sink->connector->upsert != NULL && sink->upserts) {
+        return scenario_connectors_find(sink->connector->upsert);
+    }
+    if (!is_connector(sink->connector, "iceberg")) {
+        return sink->connector;
+    }
+    if (config_requests_iceberg_v2(config, sink) && !config_ignores_iceberg_v2(config)) {
+        return sink->connector;
+    }
+    return scenario_connectors_find(sink->overwrites ? "iceberg-overwrite"
+                                    : sink->upserts  ? "iceberg-upsert"
+                                                     : "iceberg-append");
+}

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "database/cells.h"
+
+#include <string.h>
+
+#include "database/identity.h"
+#include "database/plan.h"
+#include "database/query.h"
+#include "database/source_digest.h"
+#include "util/allocate.h"
+
+// The columns of `cell_run`, which continue with the costs.
+enum {
+    CELL,
+    REPLICATION,
+    SEED,
+    POSITION,
+    OUTCOME,
+    CAUSE,
+    FLAGS, // several
+    DAMAGED = FLAGS + 6,
+    BUSY,
+    FIRST_COST
+};
+
+void database_cells_schema(struct util_text *sql)
+{
+    util_text_add(
+        sql,
+        "CREATE TABLE cell("
+        "  id INTEGER PRIMARY KEY, job TEXT NOT NULL, options TEXT NOT NULL,"
+        "  failure TEXT NOT NULL, runs INTEGER NOT NULL, source_digest TEXT NOT NULL) STRICT;\n"
+        "CREATE TABLE cell_run("
+        "  cell_id INTEGER NOT NULL, replication INTEGER NOT NULL, seed INTEGER NOT NULL,"
+        "  position INTEGER NOT NULL, outcome TEXT NOT NULL, cause TEXT,"
+        "  is_cut_early INTEGER NOT NULL, wrong_output INTEGER NOT NULL,"
+        "  lacks_rows INTEGER NOT NULL, is_hit INTEGER NOT NULL,"
+        "  has_failover INTEGER NOT NULL, misses_expect INTEGER NOT NULL,"
+        "  damaged INTEGER NOT NULL, busy_ns INTEGER NOT NULL");
+    for (enum run_cost cost = 0; cost < RUN_COST_COUNT; cost++) {
+        util_text_format(sql, ", %s INTEGER", run_cost_name(cost));
+    }
+    util_text_add(sql, ", PRIMARY KEY(cell_id, replication)) STRICT, WITHOUT ROWID;\n");
+}
+
+size_t database_runs_size(uint64_t n)
+{
+    return sizeof(struct database_runs) + (size_t)n * sizeof(struct run_observation);
+}
+
+struct database_runs *database_runs_copy(const struct database_runs *runs, uint64_t n)
+{
+    struct database_runs *copy = util_malloc(database_runs_size(n));
+
+    memcpy(copy, runs, database_runs_size(n));
+    copy->n = n;
+    return copy;
+}
+
+int64_t database_cell_id(const char *scenario, const char *variant, const char *failure)
+{
+    const char *const parts[] = {"cell", database_source_digest(), scenario, variant, failure};
+    char key[DATABASE_KEY_SIZE];
+
+    database_key(parts, sizeof(parts) / sizeof(parts[0]), key);
+    return (int64_t)(database_key_bits(key) >> 1);
+}
+
+static void write_run(struct database_statement *s, const struct run_observation *run)
+{
+    DATABASE_BIND(s, run->seed, run->position, model_outcome_name(run->outcome),
+                  model_root_cause_name(run->cause));
+    DATABASE_BIND(s, run->is_cut_early, run->has_wrong_output, run->lacks_rows, run->is_hit,
+                  run->has_failover, run->misses_expect, run->damaged, run->busy_ns);
+    // The monthly estimate needs the time at which a run has failed, although no summary has it.
+    for (enum run_cost cost = 0; cost < RUN_COST_COUNT; cost++) {
+        DATABASE_BIND(s, database_optional(run->has_cost[cost] || cost == RUN_COST_MAKESPAN,
+                                           run->costs[cost]));
+    }
+    database_statement_execute(s);
+}
+
+void database_cell_write(struct database *database, const struct database_cell_entry *cell)
+{
+    struct util_text sql = {0};
+
+    DATABASE_QUERY(database,
+                   "INSERT INTO cell VALUES(?, ?, ?, ?, ?, ?)"
+                   " ON CONFLICT DO UPDATE SET runs = max(runs, excluded.runs)",
+                   cell->runs->cell, cell->job, cell->options, cell->failure, cell->runs->n,
+                   database_source_digest());
+    util_text_add(&sql, "INSERT OR REPLACE INTO cell_run VALUES(?");
+    util_text_repeat(&sql, ", ?", FIRST_COST + RUN_COST_COUNT - 1);
+    util_text_add(&sql, ")");
+    struct database_statement s = DATABASE_PREPARE(database, util_text_string(&sql));
+
+    for (uint64_t i = 0; i < cell->runs->n; i++) {
+        DATABASE_BIND(&s, cell->runs->cell, i);
+        write_run(&s, &cell->runs->runs[i]);
+    }
+    (void)database_statement_release(&s);
+    util_text_release(&sql);
+}
+
+static bool read_run(sqlite3_stmt *row, struct run_observation *run)
+{
+    bool *const flags[] = {&run->is_cut_early, &run->has_wrong_output, &run->lacks_rows,
+                           &run->is_hit,       &run->has_failover,     &run->misses_expect};
+
+    *run =
+        (struct run_observation){.seed = (uint64_t)sqlite3_column_int64(row, SEED),
+                                 .position = (uint32_t)sqlite3_column_int64(row, POSITION),
+                                 .cause = model_root_cause_named(database_column_text(row, CAUSE)),
+                                 .damaged = (uint32_t)sqlite3_column_int64(row, DAMAGED),
+                                 .busy_ns = sqlite3_column_int64(row, BUSY)};
+    while (run->outcome < MODEL_OUTCOME_COUNT &&
+           strcmp(model_outcome_name(run->outcome), database_column_text(row, OUTCOME)) != 0) {
+        run->outcome++;
+    }
+    for (int column = FLAGS; column < DAMAGED; column++) {
+        *flags[column - FLAGS] = sqlite3_column_int(row, column) != 0;
+    }
+    for (int cost = 0; cost < RUN_COST_COUNT; cost++) {
+        run->has_cost[cost] = sqlite3_column_type(row, FIRST_COST + cost) != SQLITE_NULL;
+        run->costs[cost] = sqlite3_column_int64(row, FIRST_COST + cost);
+    }
+    run_censor(run);
+    return run->outcome < MODEL_OUTCOME_COUNT;
+}
+
+struct database_runs *database_cell_read(struct database *database, int64_t id, uint32_t limit)
+{
+    // The count keeps a damaged row from causing a huge allocation.
+    const int64_t stored =
+        DATABASE_QUERY(database,
+                       "SELECT 1 + min(runs, ?2) FROM cell WHERE id = ?1 AND min(runs, ?2)"
+                       " BETWEEN 0 AND (SELECT count(*) FROM cell_run WHERE cell_id = ?1)",
+                       id, limit);
+
+    if (stored == 0) {
+        return NULL;
+    }
+    const uint64_t n = (uint64_t)stored - 1;
+    struct database_runs *runs = util_calloc(1, database_runs_size(n));
+    struct database_statement s = DATABASE_PREPARE(
+        database, "SELECT * FROM cell_run WHERE cell_id = ? ORDER BY replication LIMIT ?", id, n);
+
+    runs->cell = id;
+    while (database_statement_row(&s) &&
+           sqlite3_column_int64(s.statement, REPLICATION) == (int64_t)runs->n &&
+           read_run(s.statement, &runs->runs[runs->n])) {
+        runs->n++;
+    }
+    (void)database_statement_release(&s);
+    if (runs->n < n) {
+        free(runs);
+        return NULL;
+    }
+    return runs;
+}

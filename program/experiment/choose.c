@@ -1,0 +1,292 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "experiment/choose.h"
+
+#include <math.h>
+#include <stddef.h>
+
+#define SAME_SHARE 0.01   // of the runs
+#define SILENT_MAX 0.01   // likewise
+#define OWNER_SHARE 0.05  // likewise
+#define SAME_WRONG 1.25   // as a factor
+#define SAME_COST 0.05    // relative
+#define SLOWDOWN_MAX 0.05 // likewise
+#define ROUNDING 1e-9     // a share that equals its limit is within it
+// The cells share their seeds, so their mean varies more than that of independent ones.
+#define CLOSE_ERRORS 3
+
+void choice_count(struct choice_cell *cell, const struct run_observation *run,
+                  bool accepts_duplicates)
+{
+    const bool has_failed = !run_has_finished(run);
+    const bool is_wrong = run->has_wrong_output && (run->lacks_rows || !accepts_duplicates);
+
+    cell->runs++;
+    cell->failed += has_failed;
+    cell->wrong += is_wrong;
+    cell->silent += is_wrong && !has_failed;
+    cell->other +=
+        is_wrong && !has_failed && (run->lacks_rows || run->cause != MODEL_ROOT_SINK_TWICE);
+    cell->bad += has_failed || is_wrong;
+}
+
+double choice_share(const struct choice_cell *cell, uint32_t count)
+{
+    return cell->runs > 0 ? (double)count / cell->runs : 0;
+}
+
+enum measure { FAILED, WRONG, SILENT, BAD };
+
+static double share_of(const struct choice_cell *cell, enum measure measure)
+{
+    const uint32_t counts[] = {
+        [FAILED] = cell->failed, [WRONG] = cell->wrong, [SILENT] = cell->silent, [BAD] = cell->bad};
+
+    return choice_share(cell, counts[measure]);
+}
+
+static double mean_of(const struct choice_cell *cells, uint32_t n_cells, enum measure measure)
+{
+    double sum = 0;
+    uint32_t n = 0;
+
+    for (const struct choice_cell *cell = cells; cell < cells + n_cells; cell++) {
+        sum += share_of(cell, measure);
+        n += cell->runs > 0;
+    }
+    return n > 0 ? sum / n : 0;
+}
+
+// The standard error of that mean.
+static double error_of(const struct choice_cell *cells, uint32_t n_cells, enum measure measure)
+{
+    double variance = 0;
+    uint32_t n = 0;
+
+    for (const struct choice_cell *cell = cells; cell < cells + n_cells; cell++) {
+        const double share = share_of(cell, measure);
+
+        variance += cell->runs > 0 ? share * (1 - share) / cell->runs : 0;
+        n += cell->runs > 0;
+    }
+    return n > 0 ? sqrt(variance) / n : 0;
+}
+
+struct choice_shares choice_mean(const struct choice_cell *cells, uint32_t n_cells)
+{
+    return (struct choice_shares){.failed = mean_of(cells, n_cells, FAILED),
+                                  .wrong = mean_of(cells, n_cells, WRONG),
+                                  .silent = mean_of(cells, n_cells, SILENT)};
+}
+
+// --- the steps -----------------------------------------------------------------------------------
+
+struct table {
+    struct choice_row *rows, *end;
+    uint32_t n_cells;
+};
+
+static bool is_left(const struct choice_row *row)
+{
+    return row->is_candidate && row->step == CHOICE_EQUALLY_GOOD;
+}
+
+static bool is_sound(const struct choice_row *row, uint32_t n_cells)
+{
+    return !(mean_of(row->cells, n_cells, SILENT) > 0);
+}
+
+// Notes the cell in which the row is furthest behind a better one.
+static void drop(const struct table *table, struct choice_row *row, const struct choice_row *better,
+                 enum measure measure, enum choice_step step)
+{
+    double largest = 0;
+
+    row->step = step;
+    for (uint32_t i = 0; i < table->n_cells; i++) {
+        const double excess =
+            mean_of(&row->cells[i], 1, measure) - mean_of(&better->cells[i], 1, measure);
+
+        row->cell = excess > largest ? i : row->cell;
+        largest = fmax(largest, excess);
+    }
+}
+
+// Duplicates that come with a failure alert the owner. Only the owner may make them silent.
+static void drop_harmful(const struct table *table, const struct choice_row *current)
+{
+    const bool is_job_sound = is_sound(current, table->n_cells);
+
+    for (struct choice_row *row = table->rows; row < table->end; row++) {
+        if (is_left(row) && row->slowdown > SLOWDOWN_MAX) {
+            row->step = CHOICE_SLOWS_JOB;
+        } else if (is_left(row) && is_job_sound &&
+                   mean_of(row->cells, table->n_cells, SILENT) > SILENT_MAX + ROUNDING) {
+            drop(table, row, current, SILENT, CHOICE_ADDS_WRONG_OUTPUT);
+        }
+    }
+}
+
+// A rejected current row sets no limit in the later steps. But a row that avoids its known issue
+// can meet a worse one.
+static void drop_worse_than_rejected(const struct table *table, const struct choice_row *current)
+{
+    const uint32_t n = table->n_cells;
+
+    for (struct choice_row *row = table->rows; row < table->end; row++) {
+        const double rise = mean_of(row->cells, n, BAD) - mean_of(current->cells, n, BAD);
+        const double a = error_of(row->cells, n, BAD);
+        const double b = error_of(current->cells, n, BAD);
+
+        if (is_left(row) && rise > SAME_SHARE + 2 * sqrt(a * a + b * b)) {
+            const bool fails_more =
+                mean_of(row->cells, n, FAILED) > mean_of(current->cells, n, FAILED);
+
+            drop(table, row, current, BAD,
+                 fails_more ? CHOICE_MORE_FAILURES : CHOICE_MORE_WRONG_OUTPUT);
+        }
+    }
+}
+
+// Returns the first remaining row with the lowest share, or NULL.
+static const struct choice_row *find_least(const struct table *table, enum measure measure)
+{
+    const struct choice_row *least = NULL;
+
+    for (const struct choice_row *row = table->rows; row < table->end; row++) {
+        if (is_left(row) && (least == NULL || mean_of(row->cells, table->n_cells, measure) <
+                                                  mean_of(least->cells, table->n_cells, measure))) {
+            least = row;
+        }
+    }
+    return least;
+}
+
+static void keep_least(const struct table *table, enum measure measure, double factor,
+                       enum choice_step step)
+{
+    const struct choice_row *least = find_least(table, measure);
+
+    if (least == NULL) {
+        return;
+    }
+    const double limit = factor * mean_of(least->cells, table->n_cells, measure) + SAME_SHARE;
+
+    for (struct choice_row *row = table->rows; row < table->end; row++) {
+        if (is_left(row) && mean_of(row->cells, table->n_cells, measure) > limit + ROUNDING) {
+            drop(table, row, least, measure, step);
+        }
+    }
+}
+
+// No saving justifies the first wrong output of a job. A single run with the duplicates of a sink
+// does not count, because every row has that risk.
+static void prefer_sound(const struct table *table)
+{
+    const struct choice_row *least = find_least(table, SILENT);
+
+    if (least == NULL || !is_sound(least, table->n_cells)) {
+        return;
+    }
+    for (struct choice_row *row = table->rows; row < table->end; row++) {
+        for (uint32_t i = 0; is_left(row) && i < table->n_cells; i++) {
+            if (row->cells[i].silent >= 2 || row->cells[i].other > 0) {
+                row->step = CHOICE_RARE_WRONG_OUTPUT;
+                row->cell = i;
+            }
+        }
+    }
+}
+
+static uint32_t take_cheap(const struct table *table)
+{
+    double least_cost = HUGE_VAL;
+    uint32_t chosen = CHOICE_NONE;
+
+    for (const struct choice_row *row = table->rows; row < table->end; row++) {
+        least_cost = is_left(row) ? fmin(least_cost, row->cost) : least_cost;
+    }
+    for (struct choice_row *row = table->rows; row < table->end; row++) {
+        if (is_left(row) && row->cost > (1 + SAME_COST) * least_cost) {
+            row->step = CHOICE_COSTS_MORE;
+        } else if (is_left(row) && chosen == CHOICE_NONE) {
+            row->step = CHOICE_CHOSEN;
+            chosen = (uint32_t)(row - table->rows);
+        }
+    }
+    return chosen;
+}
+
+uint32_t choose(struct choice_row *rows, uint32_t n_rows, uint32_t n_cells, uint32_t current)
+{
+    const struct table table = {rows, rows + n_rows, n_cells};
+
+    for (struct choice_row *row = rows; row < table.end; row++) {
+        if (row->is_candidate) {
+            row->step = CHOICE_EQUALLY_GOOD;
+            row->cell = 0;
+        }
+    }
+    if (current != CHOICE_NONE) {
+        drop_harmful(&table, &rows[current]);
+    }
+    if (current != CHOICE_NONE && rows[current].step == CHOICE_REJECTED) {
+        drop_worse_than_rejected(&table, &rows[current]);
+    }
+    keep_least(&table, WRONG, SAME_WRONG, CHOICE_MORE_WRONG_OUTPUT);
+    keep_least(&table, FAILED, 1, CHOICE_MORE_FAILURES);
+    if (current == CHOICE_NONE || is_sound(&rows[current], n_cells)) {
+        prefer_sound(&table);
+    }
+    return take_cheap(&table);
+}
+
+bool choice_is_close(const struct choice_row *rows, uint32_t n_rows, uint32_t n_cells,
+                     uint32_t current)
+{
+    for (uint32_t i = 0; is_sound(&rows[current], n_cells) && i < n_rows; i++) {
+        if (rows[i].is_candidate && rows[i].slowdown <= SLOWDOWN_MAX &&
+            fabs(mean_of(rows[i].cells, n_cells, SILENT) - SILENT_MAX) <
+                CLOSE_ERRORS * error_of(rows[i].cells, n_cells, SILENT)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool choice_needs_owner(struct choice_shares chosen, struct choice_shares accepting)
+{
+    return chosen.failed - accepting.failed > OWNER_SHARE + ROUNDING;
+}
+
+// --- words ---------------------------------------------------------------------------------------
+
+static const struct {
+    const char *name, *reason;
+} words[CHOICE_STEPS] = {
+    [CHOICE_NOT_COMPARED] = {"not-compared", "it took no part in a choice"},
+    [CHOICE_REJECTED] = {"flagged", "a rule rejects it"},
+    [CHOICE_EXCEEDS_BOUND] = {"exceeds-bound", "it misses a requirement"},
+    [CHOICE_HARMFUL_TUNING] = {"harmful-tuning", "its tuning adds delay or lost work"},
+    [CHOICE_SLOWS_JOB] = {"slows-job", "it makes every run over 5% slower"},
+    [CHOICE_ADDS_WRONG_OUTPUT] = {"wrong-output", "it lets the job finish with wrong output"},
+    [CHOICE_MORE_WRONG_OUTPUT] = {"less-safe", "another row has less wrong output"},
+    [CHOICE_MORE_FAILURES] = {"more-failures", "another row has fewer failed runs"},
+    [CHOICE_RARE_WRONG_OUTPUT] = {"rare-wrong-output", "a few runs finish with wrong output"},
+    [CHOICE_COSTS_MORE] = {"costs-more", "another row costs over 5% less"},
+    [CHOICE_EQUALLY_GOOD] = {"equally-good", "it is no better than the chosen row"},
+    [CHOICE_CHOSEN] = {"best", "it is among the safest rows, and none of them costs 5% less"}};
+
+bool choice_rules_out(enum choice_step step)
+{
+    return step >= CHOICE_REJECTED && step < CHOICE_COSTS_MORE;
+}
+
+const char *choice_step_name(enum choice_step step)
+{
+    return words[step].name;
+}
+
+const char *choice_step_reason(enum choice_step step)
+{
+    return words[step].reason;
+}

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The one decision behind all advice: which row of a table to take. It reads only its arguments.
+// docs/reference/advice.md states the rule. A change to it raises DATABASE_SELECTION_VERSION.
+#ifndef RECOUP_EXPERIMENT_CHOOSE_H
+#define RECOUP_EXPERIMENT_CHOOSE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "experiment/run/observation.h"
+
+#define CHOICE_NONE UINT32_MAX
+
+// One row under one failure type, or under one condition. A cell without runs does not count.
+struct choice_cell {
+    uint32_t runs;
+    uint32_t failed; // or hung
+    uint32_t wrong;  // output, which includes what a failed run has left
+    uint32_t silent; // those of them that have finished, so that nothing alerts the owner
+    uint32_t other;  // those silent ones that are not the duplicates of a sink
+    uint32_t bad;    // failed or wrong
+};
+
+struct choice_shares { // means over the cells
+    double failed, wrong, silent;
+};
+
+enum choice_step { // what became of a row
+    CHOICE_NOT_COMPARED,
+    // The caller has excluded the row.
+    CHOICE_REJECTED,      // by a rule
+    CHOICE_EXCEEDS_BOUND, // of the user
+    CHOICE_HARMFUL_TUNING,
+    // The first step, against the current row.
+    CHOICE_SLOWS_JOB,
+    CHOICE_ADDS_WRONG_OUTPUT, // in finished runs
+    // The second and the third, against the other rows.
+    CHOICE_MORE_WRONG_OUTPUT,
+    CHOICE_MORE_FAILURES,
+    CHOICE_RARE_WRONG_OUTPUT,
+    // The fourth.
+    CHOICE_COSTS_MORE,
+    CHOICE_EQUALLY_GOOD,
+    CHOICE_CHOSEN,
+    CHOICE_STEPS
+};
+
+struct choice_row {
+    const struct choice_cell *cells;
+    double slowdown; // of the run without a failure, as a share of that of the current row
+    double cost;     // positive; the caller decides what it measures
+    bool is_candidate;
+
+    // The result. A row that is no candidate keeps what the caller has set.
+    enum choice_step step;
+    uint32_t cell; // that counts most against a row which its runs rule out
+};
+
+// Counts a run. Wrong output that lacks no rows does not count if the user accepts duplicates.
+void choice_count(struct choice_cell *cell, const struct run_observation *run,
+                  bool accepts_duplicates);
+// The share of a cell's runs that a count of it makes up; 0 without runs.
+double choice_share(const struct choice_cell *cell, uint32_t count);
+// The shares of a row's cells; 0 without runs.
+struct choice_shares choice_mean(const struct choice_cell *cells, uint32_t n_cells);
+// Returns the row to take, or CHOICE_NONE if no candidate passes the first step. The rows are in
+// the order of preference, and have `n_cells` each. `current` may be CHOICE_NONE.
+uint32_t choose(struct choice_row *rows, uint32_t n_rows, uint32_t n_cells, uint32_t current);
+// Whether chance may have decided the first step for a candidate, so that more runs are needed.
+bool choice_is_close(const struct choice_row *rows, uint32_t n_rows, uint32_t n_cells,
+                     uint32_t current);
+// Whether a choice that accepts duplicates prevents so many failures that the owner must decide.
+bool choice_needs_owner(struct choice_shares chosen, struct choice_shares accepting);
+
+// Whether a step says that a row must not be used.
+bool choice_rules_out(enum choice_step step);
+// The name of a step in JSON and SQL.
+const char *choice_step_name(enum choice_step step);
+// What a step says of a row, as a clause.
+const char *choice_step_reason(enum choice_step step);
+
+#endif

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The experiment behind the advice and statistical baselines: one variant of a job under several
+// failures. All have the same seeds, whose failure times are spread evenly over the job, so any two
+// cells can be compared run by run, also between variants.
+#ifndef RECOUP_EXPERIMENT_DESIGN_H
+#define RECOUP_EXPERIMENT_DESIGN_H
+
+#include "experiment/statistics/compare.h"
+#include "experiment/table.h"
+
+struct experiment_strike {
+    enum scenario_failure_type type;
+    int64_t share_nano; // its time, as a share of the fault-free duration
+};
+
+// The failures of one run.
+struct experiment_sequence {
+    uint64_t seed;
+    struct experiment_strike *strikes;
+    uint32_t n_strikes;
+    int64_t faultless_ns; // the duration of its twin, which is then not simulated; 0: unknown
+    bool repeats_cell;    // the first failure is exactly that of a cell's run with this seed
+};
+
+struct experiment_design {   // everything is borrowed
+    const char *path;        // of the job's scenario
+    const struct scenario_overrides *overrides;
+    const char *const *sets; // the variant, as overrides that follow those
+    uint32_t n_sets;
+    const struct scenario_failure *failures; // one for each cell
+    uint32_t n_failures;
+    uint32_t runs; // of each cell
+    // Or NULL. They become the cases instead, with one run each. There must be one failure,
+    // whose list has each of their types.
+    const struct experiment_sequence *sequences;
+    uint32_t n_sequences;
+    bool checks_invariants;
+};
+
+// Loads the cells as the cases of `many`, with seeds that derive from the scenario's. Returns
+// SCENARIO_OK, SCENARIO_ENOMEM, or SCENARIO_INVALID with the errors in `*invalid`, which belongs to
+// `many`. `many` must be released in all cases.
+int experiment_load(struct experiment_table *many, const struct experiment_design *experiment,
+                    struct scenario **invalid);
+// Spares the simulation of the twins. `usual` are n earlier runs of the cells' configuration
+// without a failure.
+void experiment_reuse(struct experiment_table *many, const struct run_observation *usual, size_t n);
+// Writes the runs of a cell that have a result, at most many->n_seeds, and returns their number.
+// The I/O of a cell without a failure is that of its fault-free runs.
+uint32_t experiment_observe(const struct experiment_table *many, uint32_t cell,
+                            struct run_observation *runs);
+
+#endif

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "experiment/run/findings.h"
+
+#include "hazards/catalogue.h"
+#include "loader/metrics.h"
+#include "models/heap.h"
+
+// The runs show when such a sink repeats its rows. The owner may prefer a job that fails instead.
+static bool is_left_to_runs(const struct hazard_context *context, const struct hazard *hazard)
+{
+    return hazard == hazard_of_root(MODEL_ROOT_SINK_TWICE) && hazard_can_duplicate(&context->job);
+}
+
+static void add_damage(const struct hazard_finding *finding, struct run_findings *findings)
+{
+    const struct hazard *hazard = finding->hazard;
+
+    if (finding->severity == HAZARD_ERROR && hazard != hazard_of_root(MODEL_ROOT_SINK_TWICE)) {
+        util_text_format(&findings->damage,
+                         "%s (%s); follow `recoup help %s`, or accept it with the comment "
+                         "`# recoup: allow %s until YYYY-MM-DD, REASON`\n",
+                         hazard->title, hazard->name, hazard->name, hazard->name);
+    } else {
+        util_text_format(&findings->risks, "%s; see `recoup help %s`\n", hazard->title,
+                         hazard->name);
+    }
+}
+
+static void find_damage(const struct hazard_context *context, struct run_findings *findings)
+{
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        const struct hazard *hazard = hazard_at(i);
+        struct hazard_finding finding;
+
+        if (hazard->impact != HAZARD_WRONG_OUTPUT || !hazard_test(context, hazard, &finding) ||
+            !hazard_finding_is_open(&finding) || finding.damage == HAZARD_DAMAGE_NONE ||
+            scenario_allows_wrong_output(context->scenario)) {
+            continue;
+        }
+        if (!is_left_to_runs(context, hazard)) {
+            add_damage(&finding, findings);
+        }
+        if (finding.expired != NULL) {
+            util_text_format(&findings->risks,
+                             "the comment that allows %s has expired, or lacks a date or a "
+                             "reason\n",
+                             hazard->name);
+        }
+    }
+}
+
+// The simulation passes over errors that keep the cluster itself from starting.
+static void find_obstacle(const struct hazard_context *context, struct util_text *obstacle)
+{
+    const struct scenario *scenario = context->scenario;
+    // Otherwise the options that the cluster needs may be elsewhere, but a bad value stays bad.
+    const bool is_complete = scenario->cluster != NULL && scenario->missing == NULL;
+    struct hazard_report report;
+
+    if (scenario->config.rejection != MODEL_ROOT_UNKNOWN) {
+        return;
+    }
+    hazard_lint(context, &report);
+    for (uint32_t i = 0; obstacle->size == 0 && i < report.n_findings; i++) {
+        const struct hazard_finding *finding = &report.findings[i];
+
+        if (finding->hazard->prevents_start && hazard_finding_is_open(finding) &&
+            (is_complete || finding->hazard == hazard_find("BAD-VALUE"))) {
+            util_text_format(obstacle, "no job starts until %s is fixed; see recoup help %s\n",
+                             finding->hazard->name, finding->hazard->name);
+        }
+    }
+    hazard_report_release(&report);
+}
+
+void run_findings_of(const struct scenario *scenario, struct run_findings *findings)
+{
+    const struct model_config *config = &scenario->config;
+    struct hazard_context context = hazard_context_of_scenario(scenario);
+
+    *findings = (struct run_findings){
+        .accepted_causes = scenario_accepted_causes(scenario),
+        .assumed_heap_bytes = config->master.heap_bytes == 0 ? model_heap_limit_bytes(config) : 0};
+    context.today = scenario->today[0] != '\0' ? scenario->today : NULL;
+    find_damage(&context, findings);
+    find_obstacle(&context, &findings->obstacle);
+    if (scenario->unsimulated_damage != NULL) {
+        util_text_format(&findings->gap, "%s\n", scenario->unsimulated_damage);
+    }
+}
+
+void run_findings_release(struct run_findings *findings)
+{
+    util_text_release(&findings->damage);
+    util_text_release(&findings->risks);
+    util_text_release(&findings->obstacle);
+    util_text_release(&findings->gap);
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What a scenario's files tell the judge, whatever its runs show. A sweep stores these findings, so
+// that its database can be judged without the files.
+#ifndef RECOUP_EXPERIMENT_RUN_FINDINGS_H
+#define RECOUP_EXPERIMENT_RUN_FINDINGS_H
+
+#include "loader/scenario.h"
+
+struct run_findings {             // the texts are lines, and may be empty
+    struct util_text damage;      // errors that make the output wrong, and that no file accepts
+    struct util_text risks;       // warnings of the same kind
+    struct util_text obstacle;    // an error that keeps the cluster from starting
+    struct util_text gap;         // why the runs may not show wrong output
+    uint64_t accepted_causes;     // as scenario_accepted_causes returns them
+    uint64_t assumed_heap_bytes;  // Flink's default, if the scenario states no heap; otherwise 0
+};
+
+// Applies the rules to a scenario. The findings must be released.
+void run_findings_of(const struct scenario *scenario, struct run_findings *findings);
+// Frees the texts. Accepts zeroed findings.
+void run_findings_release(struct run_findings *findings);
+
+#endif

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Sweeps store observations, so this file is part of the source digest.
+#include "experiment/run/observation.h"
+
+#include "experiment/run/cut_off.h"
+
+struct run_observation run_observe(const struct run_record *record, uint64_t seed)
+{
+    const struct run_value *values = record->facts.values;
+    struct run_observation run = {.seed = seed,
+                                  .position = record->position,
+                                  .outcome = run_record_outcome(record),
+                                  .cause = record->facts.diagnosis.root};
+
+    run.busy_ns = values[RUN_COLUMN_job_busy_ns].value;
+    run.has_wrong_output = values[RUN_COLUMN_job_wrong_output].value > 0;
+    run.lacks_rows = values[RUN_COLUMN_job_splits_missing].value > 0;
+    run.damaged = (uint32_t)(run.lacks_rows ? values[RUN_COLUMN_job_splits_missing].value
+                                            : values[RUN_COLUMN_job_tasks_duplicated].value +
+                                                  values[RUN_COLUMN_job_leftover_writers].value);
+    run.is_hit = values[RUN_COLUMN_history_failures].value > 0;
+    run.has_failover = record->facts.n_failovers > 0;
+    run.misses_expect = !record->facts.expectations_met;
+    run.is_cut_early = !run_has_finished(&run) && run_record_is_cut_early(record);
+    for (uint32_t cost = 0; cost < RUN_COST_COUNT; cost++) {
+        run.has_cost[cost] = run_record_cost(record, (enum run_cost)cost, &run.costs[cost]);
+    }
+    run_censor(&run);
+    return run;
+}
+
+// A failed job seems short, and the outage of a hung one lasts until the time limit.
+void run_censor(struct run_observation *run)
+{
+    if (!run_has_finished(run)) {
+        run->has_cost[RUN_COST_MAKESPAN] = false;
+        run->has_cost[RUN_COST_OUTAGE] = false;
+    }
+}
+
+bool run_has_finished(const struct run_observation *run)
+{
+    return run->outcome != MODEL_OUTCOME_FAILED && run->outcome != MODEL_OUTCOME_HUNG;
+}
+
+bool run_has_cost(const struct run_observation *run, enum run_cost cost, unsigned filter)
+{
+    return run->has_cost[cost] && ((filter & RUN_WITH_FAILOVER) == 0 || run->has_failover) &&
+           ((filter & RUN_HIT) == 0 || run->is_hit) &&
+           ((filter & RUN_NOT_HUNG) == 0 || run->outcome != MODEL_OUTCOME_HUNG);
+}
+
+bool run_misses_deadline(const struct run_observation *run, int64_t deadline_ns)
+{
+    return deadline_ns > 0 &&
+           (!run->has_cost[RUN_COST_MAKESPAN] || run->costs[RUN_COST_MAKESPAN] > deadline_ns);
+}

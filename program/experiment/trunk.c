@@ -1,0 +1,324 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "experiment/trunk.h"
+
+#include <stdlib.h>
+
+#include "models/outcome.h"
+#include "sim/assert.h"
+#include "sim/error.h"
+#include "util/allocate.h"
+
+#define RECENT_BYTES (UINT32_C(1) << 20)
+
+struct run {
+    struct experiment_trunk *trunk;
+    const struct experiment_request *request;
+    struct model_tracked options;
+};
+
+void experiment_trunk_init(struct experiment_trunk *trunk,
+                           const struct experiment_trunk_options *options)
+{
+    *trunk = (struct experiment_trunk){.options = *options,
+                                       .recent = experiment_cache_create(RECENT_BYTES),
+                                       .memo = util_calloc(1, sizeof(*trunk->memo))};
+    sim_arena_init(&trunk->arena, options->memory_bytes);
+}
+
+void experiment_trunk_release(struct experiment_trunk *trunk)
+{
+    experiment_cache_destroy(trunk->recent);
+    free(trunk->memo);
+    sim_arena_release(&trunk->arena);
+}
+
+void experiment_trunk_forget(struct experiment_trunk *trunk)
+{
+    trunk->prefix.world = NULL;
+    trunk->saved.faults = trunk->saved.times = (struct model_digest){0, 0};
+}
+
+// --- earlier results -----------------------------------------------------------------------------
+
+static void enter_family(struct experiment_trunk *trunk, const struct model_config *config)
+{
+    const uint64_t numbers[] = {config->seed, trunk->options.omits_fingerprints};
+    struct model_digest family = model_digest_setup(config);
+
+    model_digest_add(&family, numbers, sizeof(numbers));
+    if (!model_digest_equals(family, trunk->family)) {
+        experiment_cache_clear(trunk->recent);
+        trunk->family = family;
+    }
+}
+
+static bool is_checked(const struct experiment_trunk *trunk)
+{
+    return trunk->options.invariants == MODEL_INVARIANTS_ON;
+}
+
+static bool recall(const struct run *run, struct model_digest key, struct model_result *result)
+{
+    const struct experiment_trunk *trunk = run->trunk;
+
+    return !run->request->is_repetition &&
+           (experiment_cache_find(trunk->recent, key, &run->options, result) ||
+            (!is_checked(trunk) &&
+             experiment_cache_find(trunk->options.cache, key, &run->options, result)));
+}
+
+// The shared cache has runs without checks. Checks add only their findings to a run that ends well,
+// whereas they can refine the diagnosis of another.
+static void remember(const struct run *run, struct model_digest key,
+                     const struct model_result *result)
+{
+    struct experiment_trunk *trunk = run->trunk;
+    struct model_result unchecked = *result;
+
+    if (run->request->is_repetition) {
+        return;
+    }
+    experiment_cache_add(trunk->recent, key, &run->options, result);
+    if (!is_checked(trunk) || model_result_outcome(result) == MODEL_OUTCOME_FINISHED) {
+        unchecked.n_findings = 0;
+        unchecked.findings_total = 0;
+        experiment_cache_add(trunk->options.cache, key, &run->options, &unchecked);
+    }
+}
+
+// The key of a twin is the family. A twin that the caller supplies may lack some of its figures.
+static struct model_digest key_of_whole(const struct run *run, const struct model_result *twin)
+{
+    const uint64_t numbers[] = {run->request->twin.is_known, (uint64_t)twin->makespan_ns,
+                                twin->faultless_io.is_known};
+    struct model_digest key = run->trunk->family;
+
+    model_digest_add(&key, numbers, sizeof(numbers));
+    model_digest_faults(&key, &run->request->scenario->config);
+    return key;
+}
+
+// --- the saved state -----------------------------------------------------------------------------
+
+static struct model_digest key_of_state(const struct run *run, const struct model_config *config)
+{
+    struct model_digest key = run->trunk->family;
+
+    model_digest_sleeping_faults(&key, config);
+    return key;
+}
+
+static struct model_digest key_of_times(const struct model_config *config)
+{
+    struct model_digest key = {0, 0};
+
+    model_digest_fault_times(&key, config);
+    return key;
+}
+
+static void note_state(const struct run *run, const struct model_config *config, bool is_exact)
+{
+    run->trunk->saved.options = run->options;
+    run->trunk->saved.faults = key_of_state(run, config);
+    run->trunk->saved.times = is_exact ? key_of_times(config) : (struct model_digest){0, 0};
+}
+
+static bool fits_state(const struct run *run)
+{
+    const struct experiment_trunk *trunk = run->trunk;
+
+    return model_digest_equals(trunk->saved.faults,
+                               key_of_state(run, &run->request->scenario->config)) &&
+           model_tracked_agree(&trunk->saved.options, &run->options, trunk->prefix.used_options);
+}
+
+// --- simulating ----------------------------------------------------------------------------------
+
+static struct model_run_options options_of(const struct run *run)
+{
+    const struct experiment_trunk *trunk = run->trunk;
+
+    return (struct model_run_options){.invariants = trunk->options.invariants,
+                                      .omits_fingerprint = trunk->options.omits_fingerprints,
+                                      .memo = run->request->is_repetition ? NULL : trunk->memo};
+}
+
+// On its way, the twin saves its state before the first of the faults of `config`.
+static int simulate_twin(const struct run *run, const struct model_config *config,
+                         struct model_result *twin)
+{
+    struct experiment_trunk *trunk = run->trunk;
+    struct model_run_options options = options_of(run);
+
+    options.without_faults = true;
+    options.prefix = config->n_faults > 0 ? &trunk->prefix : NULL;
+    experiment_trunk_forget(trunk);
+    trunk->prefix.expected_ns = *run->request->expected_ns;
+    trunk->n_simulations++;
+    experiment_counter_increment(trunk->options.simulations);
+    int error = model_run(config, &options, &trunk->arena, twin);
+    if (error != 0) {
+        return error;
+    }
+    *run->request->expected_ns = trunk->prefix.expected_ns;
+    twin->n_fired = 0;
+    remember(run, trunk->family, twin);
+    // It could only guess the time of a fault at a share of its own duration.
+    note_state(run, config, !model_needs_makespan(config) || trunk->prefix.at_ns == 0);
+    return 0;
+}
+
+static int find_twin(const struct run *run, struct model_result *twin)
+{
+    const struct experiment_twin *given = &run->request->twin;
+
+    if (given->is_known) {
+        *twin = (struct model_result){.state = MODEL_JOB_FINISHED,
+                                      .makespan_ns = given->makespan_ns,
+                                      .faultless_io = given->io};
+        return 0;
+    }
+    return recall(run, run->trunk->family, twin)
+               ? 0
+               : simulate_twin(run, &run->request->scenario->config, twin);
+}
+
+// `result` has the twin, and receives the run. If successors need it, the run saves its state at
+// the exact time of its first fault.
+static int simulate_faults(const struct run *run, struct model_result *result)
+{
+    struct experiment_trunk *trunk = run->trunk;
+    const struct model_config *config = &run->request->scenario->config;
+    struct model_run_options options = options_of(run);
+
+    if (!fits_state(run)) {
+        experiment_trunk_forget(trunk);
+    }
+    bool saves = run->request->has_successors &&
+                 !model_digest_equals(trunk->saved.times, key_of_times(config));
+    options.prefix = &trunk->prefix;
+    trunk->prefix.branches = saves;
+    trunk->n_simulations++;
+    experiment_counter_increment(trunk->options.simulations);
+    trunk->n_continued += trunk->prefix.world != NULL ? 1 : 0;
+    int error = model_run_beside(config, &options, &trunk->arena, result);
+    trunk->prefix.branches = false;
+    if (saves) {
+        note_state(run, config, true);
+    }
+    return error;
+}
+
+static int find_with_faults(const struct run *run, struct model_result *result,
+                            int64_t *faultless_ns)
+{
+    struct model_result known;
+    int error = find_twin(run, result);
+    if (error != 0) {
+        return error;
+    }
+    const struct model_digest key = key_of_whole(run, result);
+
+    *faultless_ns =
+        result->state == MODEL_JOB_FINISHED ? result->makespan_ns : MODEL_MAKESPAN_UNKNOWN;
+    if (recall(run, key, &known)) {
+        model_result_release(result);
+        *result = known;
+        return 0;
+    }
+    error = simulate_faults(run, result);
+    if (error == 0) {
+        remember(run, key, result);
+    }
+    return error;
+}
+
+// A twin that saves its state gives up its fingerprint. So any twin can be this run only if nobody
+// needs that.
+static int find_without_faults(const struct run *run, struct model_result *result)
+{
+    const struct experiment_request *request = run->request;
+    const struct model_config *config = &request->scenario->config;
+
+    if (request->waives_fingerprint || run->trunk->options.omits_fingerprints) {
+        config = request->with_faults != NULL ? request->with_faults : config;
+        return recall(run, run->trunk->family, result) ? 0 : simulate_twin(run, config, result);
+    }
+    const struct model_digest key = key_of_whole(run, &(struct model_result){0});
+    if (recall(run, key, result)) {
+        return 0;
+    }
+    int error = simulate_twin(run, config, result);
+    if (error == 0) {
+        remember(run, key, result);
+    }
+    return error;
+}
+
+static int find_result(const struct run *run, struct model_result *result, int64_t *faultless_ns)
+{
+    const struct model_config *config = &run->request->scenario->config;
+    const struct model_run_options options = options_of(run);
+    uint64_t limit_bytes = run->trunk->options.memory_bytes;
+
+    // Failing now spares a run that would fill the memory first.
+    if (limit_bytes != 0 && model_run_memory_floor(config, &options) > limit_bytes) {
+        return SIM_ENOMEM;
+    }
+    if (config->n_faults > 0) {
+        return find_with_faults(run, result, faultless_ns);
+    }
+    int error = find_without_faults(run, result);
+    bool has_duration = result->state == MODEL_JOB_FINISHED ||
+                        (run->request->is_own_twin && result->state != MODEL_JOB_FAILED);
+    *faultless_ns = has_duration ? result->makespan_ns : MODEL_MAKESPAN_UNKNOWN;
+    return error;
+}
+
+// --- records -------------------------------------------------------------------------------------
+
+int experiment_evaluate(struct run_view *run, const struct model_result *result,
+                        int64_t faultless_ns, struct scenario_verdict *verdict)
+{
+    run->result = result;
+    run->verdict = verdict;
+    run->faultless_known = faultless_ns >= 0;
+    run->faultless_makespan_ns = faultless_ns;
+    return scenario_evaluate(run->scenario, result, faultless_ns, verdict) == SCENARIO_OK
+               ? 0
+               : SIM_ENOMEM;
+}
+
+int experiment_trunk_record(struct experiment_trunk *trunk,
+                            const struct experiment_request *request, struct util_text *record)
+{
+    struct run run = {.trunk = trunk, .request = request};
+    struct run_view evaluated = {.scenario = request->scenario,
+                                 .invariants_on = trunk->options.invariants == MODEL_INVARIANTS_ON,
+                                 .version = trunk->options.version};
+    struct model_result result = {0};
+    struct scenario_verdict verdict;
+    int64_t faultless_ns = MODEL_MAKESPAN_UNKNOWN;
+
+    model_tracked_read(&run.options, &request->scenario->config);
+    enter_family(trunk, &request->scenario->config);
+    int error = find_result(&run, &result, &faultless_ns);
+    // Earlier runs leave blocks in the arena. Whether a run fits must not depend on them.
+    if (error == SIM_ENOMEM) {
+        sim_arena_release(&trunk->arena);
+        experiment_trunk_forget(trunk);
+        error = find_result(&run, &result, &faultless_ns);
+    }
+    if (error == 0) {
+        error = experiment_evaluate(&evaluated, &result, faultless_ns, &verdict);
+    }
+    if (error == 0) {
+        util_text_clear(record);
+        run_record_write(&evaluated, record);
+        scenario_verdict_release(&verdict);
+    } else {
+        experiment_trunk_forget(trunk);
+    }
+    model_result_release(&result);
+    return error;
+}

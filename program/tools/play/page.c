@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The page is tools/play/play.html with its marks (@@style@@ and so on) filled in.
+#include "tools/play/page.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "hazards/print.h"
+#include "loader/export.h"
+#include "loader/failure.h"
+#include "tools/play/assets.h"
+#include "tools/play/screen.h"
+#include "util/json.h"
+#include "util/markup.h"
+
+// The value that the overrides give a path; or NULL.
+static const char *find_value(const struct hazard_overrides *overrides, const char *path)
+{
+    const size_t size = strlen(path);
+
+    for (uint32_t i = overrides->n_sets; i-- > 0;) {
+        if (strncmp(overrides->sets[i], path, size) == 0 && overrides->sets[i][size] == '=') {
+            return overrides->sets[i] + size + 1;
+        }
+    }
+    return NULL;
+}
+
+static void put_settings(struct util_json *json, const struct play_page *page,
+                         const struct hazard_overrides *advice)
+{
+    util_json_put_array(json, "settings");
+    for (uint32_t i = 0; i < page->n_settings; i++) {
+        struct play_setting setting = page->settings[i];
+        const char *advised = find_value(advice, setting.path);
+
+        if (advised != NULL) {
+            play_add_advised(&setting, advised);
+        }
+        util_json_object(json);
+        util_json_put_string(json, "path", setting.path);
+        util_json_put_u64(json, "now", setting.now);
+        util_json_put_u64(json, "advised", setting.advised);
+        util_json_put_array(json, "steps");
+        for (uint32_t k = 0; k < setting.n_steps; k++) {
+            util_json_string(json, setting.steps[k]);
+        }
+        util_json_end_array(json);
+        util_json_end_object(json);
+    }
+    util_json_end_array(json);
+}
+
+// The recommended options as overrides, a sentence for each fix, and the sliders that they move.
+static void put_advice(struct util_json *json, const struct play_page *page)
+{
+    const struct hazard_context context = hazard_context_of_scenario(page->scenario);
+    struct hazard_overrides overrides = {0};
+    struct util_text reason = {0};
+
+    util_json_put_array(json, "reasons");
+    for (uint32_t i = 0; page->plan != NULL && i < page->plan->n_findings; i++) {
+        const struct hazard_finding *finding = &page->plan->findings[i];
+
+        hazard_overrides_add_fix(&overrides, &context, &finding->fix);
+        util_text_format(&reason, "%s: %s. ", finding->hazard->name, finding->hazard->title);
+        hazard_print_remedy(finding, &reason);
+        util_json_string(json, util_text_string(&reason));
+        util_text_clear(&reason);
+    }
+    util_json_end_array(json);
+    util_json_put_strings(json, "advice", overrides.sets, overrides.n_sets);
+    put_settings(json, page, &overrides);
+    hazard_overrides_release(&overrides);
+    util_text_release(&reason);
+}
+
+// The page has no comments of the configuration, which may hold secrets, so it gets their rules.
+static void put_suppressed(struct util_json *json, const struct hazard_context *context)
+{
+    util_json_put_array(json, "suppressed");
+    for (uint32_t i = 0; context != NULL && hazard_at(i) != NULL; i++) {
+        if (hazard_is_suppressed(context, hazard_at(i))) {
+            util_json_string(json, hazard_at(i)->name);
+        }
+    }
+    util_json_end_array(json);
+}
+
+// Each failure type as an override, in which the page replaces TIME.
+static void put_failures(struct util_json *json, const struct scenario *scenario)
+{
+    struct scenario_failure failure = scenario_failure_of(scenario);
+    struct util_text set = {0};
+
+    util_json_put_string(json, "failure", scenario_failure_info(failure.type)->name);
+    util_json_put_array(json, "failures");
+    failure.at = "TIME";
+    for (failure.type = 0; failure.type < SCENARIO_FAILURE_COUNT; failure.type++) {
+        if (scenario_failure_info(failure.type)->action == NULL) {
+            continue;
+        }
+        util_text_add(&set, "faults=");
+        scenario_export_faults(scenario, &failure, &set);
+        util_json_object(json);
+        util_json_put_string(json, "name", scenario_failure_info(failure.type)->name);
+        util_json_put_string(json, "label", scenario_failure_info(failure.type)->label);
+        util_json_put_string(json, "set", util_text_string(&set));
+        util_json_end_object(json);
+        util_text_clear(&set);
+    }
+    util_json_end_array(json);
+    util_text_release(&set);
+}
+
+static void put_data(const struct play_page *page, struct util_text *text)
+{
+    struct util_json json;
+    char seed[24];
+
+    util_json_begin(&json, text);
+    util_json_put_string(&json, "command", page->command);
+    util_json_put_string(&json, "sweep", page->sweep_command);
+    // As a string, because JavaScript's numbers have 53 bits.
+    (void)snprintf(seed, sizeof(seed), "%" PRIu64, page->scenario->config.seed);
+    util_json_put_string(&json, "seed", seed);
+    util_json_put_bool(&json, "calm", page->scenario->config.n_faults == 0);
+    put_failures(&json, page->scenario);
+    scenario_export(page->scenario, &json);
+    put_advice(&json, page);
+    put_suppressed(&json, page->context);
+    play_screen(page, &json);
+    util_json_end_object(&json);
+}
+
+// Text within a script element: nothing in it may end that element or begin a comment. What stands
+// for these bytes means the same within the strings of JSON and JavaScript, the only places where
+// they occur.
+static void put_inside_script(struct util_text *html, const char *text, size_t size)
+{
+    size_t from = 0;
+
+    for (size_t i = 0; i + 3 < size; i++) {
+        if (text[i] == '<' &&
+            (memcmp(text + i + 1, "/s", 2) == 0 || memcmp(text + i + 1, "/S", 2) == 0 ||
+             memcmp(text + i + 1, "!--", 3) == 0)) {
+            util_text_bytes(html, text + from, i + 1 - from);
+            util_text_add(html, text[i + 1] == '/' ? "\\/" : "\\u0021");
+            from = i + 2;
+        }
+    }
+    util_text_bytes(html, text + from, size - from);
+}
+
+static void put_mark(const struct play_page *page, const char *mark, size_t size,
+                     struct util_text *data, struct util_text *html)
+{
+    if (strncmp(mark, "title", size) == 0) {
+        util_markup(html, page->scenario->name);
+    } else if (strncmp(mark, "about", size) == 0) {
+        util_markup(html, page->scenario->about);
+    } else if (strncmp(mark, "colours", size) == 0) {
+        util_text_bytes(html, web_figure_css.bytes, web_figure_css.size);
+    } else if (strncmp(mark, "style", size) == 0) {
+        util_text_bytes(html, play_css.bytes, play_css.size);
+    } else if (strncmp(mark, "data", size) == 0) {
+        put_inside_script(html, util_text_string(data), data->size);
+    } else if (strncmp(mark, "module", size) == 0) {
+        put_inside_script(html, page->module, page->module_size);
+    } else {
+        util_text_bytes(html, play_js.bytes, play_js.size);
+    }
+}
+
+void play_write(const struct play_page *page, struct util_text *html)
+{
+    const char *at = play_html.bytes;
+    const char *end = at + play_html.size;
+    struct util_text data;
+
+    util_text_init(&data);
+    put_data(page, &data);
+    while (at < end) {
+        const char *mark = at;
+
+        while (mark + 1 < end && (mark[0] != '@' || mark[1] != '@')) {
+            mark++;
+        }
+        if (mark + 1 >= end) {
+            util_text_bytes(html, at, (size_t)(end - at));
+            break;
+        }
+        util_text_bytes(html, at, (size_t)(mark - at));
+        at = mark + 2;
+        for (mark = at; mark[0] != '@'; mark++) {
+        }
+        put_mark(page, at, (size_t)(mark - at), &data, html);
+        at = mark + 2;
+    }
+    util_text_release(&data);
+}

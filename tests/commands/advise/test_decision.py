@@ -1,0 +1,154 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Jobs on which a part of the decision acts: docs/reference/advice.md."""
+import pathlib
+import sys
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+sys.path.append(str(ROOT / 'tests' / 'commands' / 'sweep'))
+
+from paste_jobs import draw_job  # noqa: E402 - found through the line above
+from small_jobs import FIXED, FLUSH, PAUSE, UNFIXED, Case, pasted  # noqa: E402
+
+BACKOFF = 'restart-strategy.exponential-delay.initial-backoff'
+TOLERATE = 'high-availability.zookeeper.client.tolerate-suspended-connections'
+RECOVERY = 'execution.batch.job-recovery.enabled'
+WAIT = 'execution.batch.job-recovery.previous-worker.recovery.timeout'
+HEAD = """version: 1
+name: job
+preset: standalone-zookeeper
+master: {standby: true}
+config-file: flink.yaml
+"""
+
+
+def two_stages(subtasks, duration, workers):
+    return HEAD + f"""cluster: {{workers: {workers}, slots: 2}}
+job:
+  stages:
+    - {{name: map, parallelism: {subtasks}, duration: {duration}, output: 200 mb}}
+    - {{name: sum, parallelism: {subtasks}, duration: {duration}, inputs: [map]}}
+"""
+
+
+def file_sink(read, write):
+    return HEAD + f"""cluster: {{workers: 2, slots: 2}}
+job:
+  fixed-parallelism: true
+  stages:
+    - {{name: read, parallelism: 8, duration: {{lognormal: {{median: {read}, sigma: 0.3}}}}}}
+    - {{name: write, parallelism: 4, duration: {{lognormal: {{median: {write}, sigma: 0.3}}}},
+       inputs: [read]}}
+    - {{name: commit, parallelism: 4, duration: 400 ms, sink: filesystem,
+       inputs: [{{from: write, exchange: pointwise}}]}}
+"""
+
+
+def rows(advice):
+    return {row['row']: row for row in advice['choices']}
+
+
+class Decision(Case):
+    def advise(self, *words):
+        return self.user.json('advise', 'job.yaml', *words)
+
+
+class Rule(Decision):
+    def test_a_job_that_fails_early_gets_all_fixes(self):
+        for number in 95006, 95036:
+            self.user.write('job.yaml', draw_job(number).text())
+            table = rows(self.advise('--no-tune'))
+            self.assertEqual(table['all-fixes']['verdict'], 'recommended', number)
+            self.assertLess(table['all-fixes']['failed_ppm'], 50_000)
+
+    def test_only_the_owner_makes_duplicates_silent(self):
+        self.user.write('flink.yaml', 'high-availability.type: NONE\n')
+        self.user.write('job.yaml', file_sink('1 min', '3 min'))
+        advice = self.advise('--no-tune')
+        self.assertEqual((advice['status'], advice['lines']), ('none', []))
+        other = rows(advice)['all-fixes']
+        self.assertEqual((other['verdict'], other['needs_acceptance']), ('wrong-output', True))
+        self.assertIn(RECOVERY, pasted(self.advise('--no-tune', '--accept', 'SINK-TWICE')))
+
+    def test_a_close_call_gets_more_runs(self):
+        self.user.write('flink.yaml', 'high-availability.type: NONE\n')
+        for write, runs in ('8 s', 1000), ('3 min', 200):
+            self.user.write('job.yaml', file_sink('3 min', write))
+            cells = rows(self.advise('--no-tune'))['all-fixes']['failures'].values()
+            self.assertEqual(max(cell['runs'] for cell in cells), runs, write)
+
+    def test_a_difference_within_chance_does_not_decide(self):
+        self.user.write('flink.yaml', UNFIXED)
+        self.user.write('job.yaml', file_sink('3 min', '40 s'))
+        answers = [pasted(self.advise('--no-tune', '--seed', seed)) for seed in range(1, 5)]
+        self.assertEqual(answers, answers[:1] * 4)
+        self.assertNotIn(RECOVERY, answers[0])
+
+    def test_a_comment_does_not_hide_the_better_choice(self):
+        self.user.write('flink.yaml', FIXED.replace('enabled: true', 'enabled: false')
+                        + '# recoup: allow RECOVERY-OFF until 2099-01-01, pasted earlier\n')
+        advice = self.advise('--no-tune')
+        self.assertNotIn(RECOVERY, pasted(advice))
+        (chosen,) = (row for row in advice['choices'] if row['verdict'] == 'recommended')
+        self.assertLess(rows(advice)['held-back']['lost_work_ns'], 0.9 * chosen['lost_work_ns'])
+
+
+class Tuning(Decision):
+    def test_the_next_best_value_follows_a_dropped_one(self):
+        self.sweep(ROOT / 'docs' / 'examples' / 'orders.yaml', '--set=min-pause=1s',
+                   '--set=storage.bandwidth=40 kb/s')
+        result = self.result()
+        self.assertIn('min-pause=10s', result['best'])
+        self.assertIn('min-pause=5s', result['recommended'])
+        self.assertEqual(pasted(result)[PAUSE], '5 s')
+
+    def test_a_second_advice_has_nothing_to_add(self):
+        self.user.write('job.yaml', two_stages(120, '{uniform: {from: 2 s, to: 6 s}}', 4))
+        options = pasted(self.advise())
+        self.assertEqual((options[PAUSE], options[FLUSH]), ('1 s', '100 ms'))
+        self.user.run('advise', 'job.yaml', '--write')
+        self.assertEqual(self.advise()['status'], 'keep')
+
+
+class Fixes(Decision):
+    def test_the_restart_delay_needs_long_subtasks(self):
+        for median, delay in ('12 min', '20 s'), ('10 s', None):
+            self.user.write('job.yaml', two_stages(
+                32, f'{{lognormal: {{median: {median}, sigma: 0.15}}}}', 16))
+            self.assertEqual(pasted(self.advise('--no-tune')).get(BACKOFF), delay)
+
+    def test_a_pause_with_zookeeper_gets_both_options(self):
+        for preset in 'standalone-zookeeper', 'kubernetes', 'yarn-zookeeper':
+            options = pasted(self.advise('--no-tune', f'--set=preset={preset}'))
+            self.assertEqual((options['pekko.ask.timeout'], options[TOLERATE]), ('40 s', 'true'))
+
+    def test_a_short_pause_needs_no_tolerance_and_a_shorter_wait(self):
+        options = pasted(self.advise('--no-tune', '--longest-pause=5s',
+                                     '--set=preset=standalone-zookeeper'))
+        self.assertNotIn(TOLERATE, options)
+        self.assertIn(WAIT, options)
+        self.assertNotIn(WAIT, pasted(self.advise('--no-tune')))
+
+
+class Sweeps(Decision):
+    def test_a_varied_restart_strategy_is_kept(self):
+        self.user.write('flink.yaml', UNFIXED + 'restart-strategy.type: fixed-delay\n')
+        self.sweep('job.yaml', '--vary=restart-strategy.fixed-delay.attempts=1,30',
+                   '--failure=taskmanager-loss')
+        options = pasted(self.result())
+        self.assertNotIn('restart-strategy.type', options)
+        self.assertEqual(options['restart-strategy.fixed-delay.attempts'], '30')
+
+    def test_a_row_that_fails_the_sweep_is_not_recommended(self):
+        self.user.write('flink.yaml', UNFIXED.replace('type: zookeeper', 'type: kubernetes'))
+        self.sweep_file({RECOVERY: 'true, false'})
+        self.assertEqual(
+            self.query('SELECT is_recommended, verdict, status FROM v_setting WHERE failed'),
+            [{'is_recommended': 0, 'verdict': 'best', 'status': 'none'}])
+        result = self.result(codes=(0, 1))
+        self.assertEqual((result['status'], result['recommended']), ('none', None))
+
+
+if __name__ == '__main__':
+    unittest.main()

@@ -1,0 +1,85 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`advise --jobs` gives no job options that its own advice would drop.
+
+    test_fleet_exceptions.py RECOUP
+"""
+import pathlib
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / 'cli'))
+
+import workspace  # noqa: E402
+
+RECOVERY = 'execution.batch.job-recovery.enabled'
+CLUSTER = {'high-availability.type': 'zookeeper', 'high-availability.storageDir': 'hdfs:///ha',
+           'high-availability.zookeeper.quorum': 'zk:2181', RECOVERY: 'true'}
+JOB = """version: 1
+name: job
+profile: flink-1.20
+cluster: {{workers: 2, slots: 2}}
+job:
+  fixed-parallelism: true
+  stages:
+    - {{name: read, parallelism: 8, duration: {{lognormal: {{median: {} s, sigma: 0.3}}}}}}
+    - {{name: write, parallelism: 8, duration: 1 min, inputs: [read]{}}}
+"""
+ICEBERG = ('    - {name: commit, parallelism: 1, duration: 5 s, sink: iceberg-overwrite,\n'
+           '       inputs: [write]}\n')
+FLEET = 'advise', '--jobs', 'jobs', '--config', 'flink.yaml'
+
+
+def options_of(answer):
+    return {line['key']: line['value'] for line in answer['lines']}
+
+
+class Exceptions(workspace.Workspace):
+    def put(self, cluster, jobs):
+        self.configure(cluster)
+        (self.folder / 'jobs').mkdir()
+        for name, text in jobs.items():
+            self.write(f'jobs/{name}', text)
+
+    def assert_exception_gets_its_own_advice(self, name):
+        answer = self.json(*FLEET)
+        own = self.json('advise', f'jobs/{name}', '--config', 'flink.yaml', '--no-tune')
+        (exception,) = answer['exceptions']
+        merged = options_of(answer) | options_of(exception)
+        self.assertEqual(exception['job'], name)
+        self.assertEqual({key: value for key, value in merged.items() if value is not None},
+                         options_of(own))
+        self.assertIn(name, ' '.join(self.output(*FLEET).splitlines()[:3]))
+        return answer
+
+    def test_one_job_does_not_turn_off_the_recovery_of_the_others(self):
+        self.put(CLUSTER, {'a.yaml': JOB.format(60, ''), 'b.yaml': JOB.format(90, ''),
+                           'table.yaml': JOB.format(60, '') + ICEBERG})
+        answer = self.assert_exception_gets_its_own_advice('table.yaml')
+        self.assertNotIn(RECOVERY, options_of(answer))
+        self.assertEqual(options_of(answer['exceptions'][0])[RECOVERY], 'false')
+        self.assertEqual({job['job']: job['choice'] for job in answer['jobs']},
+                         {'a.yaml': 'all-fixes', 'b.yaml': 'all-fixes',
+                          'table.yaml': 'no-recovery'})
+
+    def test_many_jobs_do_not_make_the_duplicates_of_one_silent(self):
+        self.put({'execution.runtime-mode': 'batch', 'execution.target': 'remote'},
+                 {'a.yaml': JOB.format(60, ''), 'b.yaml': JOB.format(90, ''),
+                  'topic.yaml': JOB.format(60, ', sink: kafka')})
+        answer = self.assert_exception_gets_its_own_advice('topic.yaml')
+        self.assertIn('restart-strategy.type', options_of(answer))
+        self.assertIsNone(options_of(answer['exceptions'][0])['restart-strategy.type'])
+        self.assertEqual([job['job'] for job in answer['jobs'] if job['must_decide']],
+                         ['topic.yaml'])
+
+    def test_a_new_comment_of_a_job_counts_although_its_runs_are_stored(self):
+        self.put(CLUSTER, {'a.yaml': JOB.format(60, ''), 'b.yaml': JOB.format(90, ''),
+                           'table.yaml': JOB.format(60, '') + ICEBERG})
+        self.assertEqual(len(self.json(*FLEET)['exceptions']), 1)
+        self.write('jobs/table.yaml', JOB.format(60, '') + ICEBERG +
+                   '# recoup: allow ICEBERG-OVERWRITE until 2999-01-01, a test\n'
+                   '# recoup: allow SINK-TWICE until 2999-01-01, a test\n')
+        self.assertEqual(self.json(*FLEET)['exceptions'], [])
+
+
+if __name__ == '__main__':
+    workspace.main()

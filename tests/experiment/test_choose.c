@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The decision, on tables that are written down or generated. Nothing is simulated.
+#include "check.h"
+
+#include "experiment/choose.h"
+#include "sim/random.h"
+
+#define WRONG_RUN(how, why, lacks)                                                                 \
+    (&(struct run_observation){                                                                    \
+        .outcome = (how), .cause = (why), .has_wrong_output = true, .lacks_rows = (lacks)})
+
+#define RUNS 200u
+#define CELLS 3u
+#define ROWS 6u
+#define TABLES 10000u
+
+struct table {
+    struct choice_cell cells[ROWS][CELLS];
+    struct choice_row rows[ROWS];
+    uint32_t n_rows;
+};
+
+// Adds a row with these runs in every cell. Its wrong output is in finished runs.
+static struct choice_row *add(struct table *t, uint32_t failed, uint32_t silent, double cost)
+{
+    struct choice_cell *cells = t->cells[t->n_rows];
+
+    for (uint32_t c = 0; c < CELLS; c++) {
+        cells[c] = (struct choice_cell){.runs = RUNS,
+                                        .failed = failed,
+                                        .wrong = silent,
+                                        .silent = silent,
+                                        .bad = failed + silent};
+    }
+    t->rows[t->n_rows] = (struct choice_row){.cells = cells, .cost = cost, .is_candidate = true};
+    return &t->rows[t->n_rows++];
+}
+
+// Lets failed runs of the last row leave rows behind.
+static void leave_rows(struct table *t, uint32_t runs)
+{
+    for (uint32_t c = 0; c < CELLS; c++) {
+        t->cells[t->n_rows - 1][c].wrong += runs;
+    }
+}
+
+// The last row is the current one.
+static uint32_t decide(struct table *t)
+{
+    return choose(t->rows, t->n_rows, CELLS, t->n_rows - 1);
+}
+
+static void no_row_is_clearly_worse_than_a_rejected_current_one(void **state)
+{
+    (void)state;
+    for (uint32_t failed = 95; failed <= RUNS; failed += RUNS - 95) {
+        struct table t = {0};
+
+        add(&t, failed, 0, 1);
+        *add(&t, 90, 0, 1) = (struct choice_row){.cells = t.cells[1], .step = CHOICE_REJECTED};
+        assert_u64(decide(&t), failed == RUNS ? CHOICE_NONE : 0);
+        assert_int_equal(t.rows[0].step, failed == RUNS ? CHOICE_MORE_FAILURES : CHOICE_CHOSEN);
+    }
+}
+
+static void one_wrong_run_counts_unless_the_sink_has_caused_it(void **state)
+{
+    struct table t = {0};
+
+    (void)state;
+    add(&t, 0, 0, 1);
+    add(&t, 0, 0, 2);
+    choice_count(&t.cells[0][1],
+                 WRONG_RUN(MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, false), false);
+    assert_u64(decide(&t), 0);
+    choice_count(&t.cells[0][2], WRONG_RUN(MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_TWICE, false),
+                 false);
+    assert_u64(decide(&t), 1);
+    assert_int_equal(t.rows[0].step, CHOICE_RARE_WRONG_OUTPUT);
+}
+
+static void duplicates_of_a_sound_job_do_not_become_silent(void **state)
+{
+    struct table t = {0};
+
+    (void)state;
+    add(&t, 0, 3, 1);
+    add(&t, 100, 2, 2);
+    add(&t, RUNS, 0, 3);
+    leave_rows(&t, 50);
+    assert_u64(decide(&t), 1);
+    assert_int_equal(t.rows[0].step, CHOICE_ADDS_WRONG_OUTPUT);
+    assert_int_equal(t.rows[2].step, CHOICE_MORE_WRONG_OUTPUT);
+    // Without a current row, nothing says that the job is sound.
+    assert_u64(choose(t.rows, t.n_rows, CELLS, CHOICE_NONE), 0);
+}
+
+static void one_failure_type_vetoes_nothing(void **state)
+{
+    struct table t = {0};
+
+    (void)state;
+    add(&t, 0, 60, 1);
+    add(&t, 130, 60, 1);
+    t.cells[0][2].wrong = t.cells[0][2].silent = 98;
+    assert_u64(decide(&t), 0);
+    assert_int_equal(t.rows[1].step, CHOICE_MORE_FAILURES);
+}
+
+static void a_slower_job_is_ruled_out(void **state)
+{
+    struct table t = {0};
+
+    (void)state;
+    add(&t, 0, 0, 1)->slowdown = 0.06;
+    add(&t, 0, 0, 2)->slowdown = 0.05;
+    add(&t, 50, 0, 3);
+    assert_u64(decide(&t), 1);
+    assert_int_equal(t.rows[0].step, CHOICE_SLOWS_JOB);
+}
+
+static void wrong_output_comes_before_failures(void **state)
+{
+    struct table t = {0};
+
+    (void)state;
+    add(&t, 0, 52, 1);
+    add(&t, 30, 52, 9);
+    add(&t, 90, 20, 1);
+    leave_rows(&t, 20);
+    t.cells[0][1].wrong++;
+    assert_u64(decide(&t), 1);
+    assert_int_equal(t.rows[0].step, CHOICE_MORE_WRONG_OUTPUT);
+    assert_u64(t.rows[0].cell, 1);
+}
+
+static void less_lost_work_does_not_pay_for_the_first_wrong_output(void **state)
+{
+    struct table t = {0};
+
+    (void)state;
+    add(&t, 0, 0, 1);
+    add(&t, 0, 1, 2);
+    add(&t, 2, 0, 3);
+    add(&t, 50, 0, 3);
+    t.cells[0][2].wrong = t.cells[0][2].silent = 2;
+    assert_u64(decide(&t), 1);
+    assert_int_equal(t.rows[0].step, CHOICE_RARE_WRONG_OUTPUT);
+    assert_u64(t.rows[0].cell, 2);
+}
+
+static void the_owner_decides_on_over_five_points(void **state)
+{
+    const struct choice_shares accepting = {.failed = 0.10};
+
+    (void)state;
+    assert_false(choice_needs_owner((struct choice_shares){.failed = 0.15}, accepting));
+    assert_true(choice_needs_owner((struct choice_shares){.failed = 0.16}, accepting));
+}
+
+static void close_costs_go_by_preference(void **state)
+{
+    struct table t = {0};
+
+    (void)state;
+    add(&t, 0, 0, 106);
+    add(&t, 0, 0, 104);
+    add(&t, 0, 0, 100);
+    assert_u64(decide(&t), 1);
+    assert_int_equal(t.rows[0].step, CHOICE_COSTS_MORE);
+    assert_int_equal(t.rows[2].step, CHOICE_EQUALLY_GOOD);
+}
+
+static void nothing_is_chosen_without_a_harmless_candidate(void **state)
+{
+    struct table t = {0};
+
+    (void)state;
+    add(&t, 0, 5, 1);
+    struct choice_row *current = add(&t, 0, 0, 1);
+
+    current->is_candidate = false;
+    current->step = CHOICE_REJECTED;
+    assert_u64(decide(&t), CHOICE_NONE);
+    assert_int_equal(current->step, CHOICE_REJECTED);
+}
+
+static void accepted_duplicates_do_not_excuse_missing_rows(void **state)
+{
+    struct choice_cell cell = {0};
+
+    (void)state;
+    choice_count(&cell, WRONG_RUN(MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, false), true);
+    assert_u64(cell.bad, 0);
+    choice_count(&cell, WRONG_RUN(MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, true), true);
+    assert_u64(cell.wrong, 1);
+    // A failed run that has left rows is both, but one bad run.
+    choice_count(&cell, WRONG_RUN(MODEL_OUTCOME_FAILED, MODEL_ROOT_SINK_TWICE, false), false);
+    assert_u64(cell.failed, 1);
+    assert_u64(cell.wrong, 2);
+    assert_u64(cell.silent, 1);
+    assert_u64(cell.bad, 2);
+    assert_u64(cell.runs, 3);
+}
+
+// The levels lie on both sides of every limit, and are few, so that rows often tie.
+static void generate(struct table *t, uint64_t seed)
+{
+    static const uint32_t counts[] = {0, 0, 0, 0, 1, 3, 7, 90};
+    static const double costs[] = {1, 1, 1.04, 1.06, 2};
+
+    for (uint32_t r = 0; r < ROWS; r++) {
+        uint64_t bits = 0;
+
+        sim_random_peek(seed, 0, r, 0, &bits);
+        add(t, 0, 0, costs[(bits >> 32) % 5]);
+        for (struct choice_cell *c = t->cells[r]; c < t->cells[r] + CELLS; c++, bits >>= 6) {
+            c->failed = counts[bits & 7];
+            c->wrong = counts[bits >> 3 & 7];
+            c->silent = r % 2 == 0 ? c->wrong : 0;
+        }
+    }
+}
+
+static void a_sound_job_always_gets_a_choice_within_the_limits(void **state)
+{
+    uint32_t n_changes = 0;
+
+    (void)state;
+    for (uint64_t seed = 1; seed <= TABLES; seed++) {
+        struct table t = {0};
+
+        generate(&t, seed);
+        const uint32_t chosen = decide(&t);
+
+        assert_true(chosen < ROWS);
+        const struct choice_shares now = choice_mean(t.cells[ROWS - 1], CELLS);
+        const struct choice_shares then = choice_mean(t.cells[chosen], CELLS);
+
+        assert_true(then.silent <= 0.0101 && then.wrong <= 1.25 * now.wrong + 0.0101);
+        n_changes += chosen != ROWS - 1;
+    }
+    assert_true(n_changes > TABLES / 10);
+}
+
+int main(int argc, char **argv)
+{
+    static const struct CMUnitTest tests[] = {
+        cmocka_unit_test(no_row_is_clearly_worse_than_a_rejected_current_one),
+        cmocka_unit_test(one_wrong_run_counts_unless_the_sink_has_caused_it),
+        cmocka_unit_test(duplicates_of_a_sound_job_do_not_become_silent),
+        cmocka_unit_test(one_failure_type_vetoes_nothing),
+        cmocka_unit_test(a_slower_job_is_ruled_out),
+        cmocka_unit_test(wrong_output_comes_before_failures),
+        cmocka_unit_test(the_owner_decides_on_over_five_points),
+        cmocka_unit_test(less_lost_work_does_not_pay_for_the_first_wrong_output),
+        cmocka_unit_test(close_costs_go_by_preference),
+        cmocka_unit_test(nothing_is_chosen_without_a_harmless_candidate),
+        cmocka_unit_test(accepted_duplicates_do_not_excuse_missing_rows),
+        cmocka_unit_test(a_sound_job_always_gets_a_choice_within_the_limits),
+    };
+
+    return check_main(argc, argv, "results_choose", tests);
+}

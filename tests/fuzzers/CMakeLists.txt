@@ -1,0 +1,53 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# Each name in a foreach below is a target: with RECOUP_FUZZ (clang) a libFuzzer program, and
+# everywhere a program that runs it on the seeds, on inputs/NAME, which holds what fuzzing has found,
+# and on changed copies.
+set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+add_library(fuzz_support STATIC support_fuzz.c support_fuzz_host.c)
+target_link_libraries(fuzz_support PUBLIC recoup_flags librecoup)
+add_executable(fuzz_seeds seeds.c)
+target_link_libraries(fuzz_seeds PRIVATE fuzz_support)
+set(corpus ${CMAKE_CURRENT_BINARY_DIR}/corpus)
+recoup_test(fuzz.seeds COMMAND fuzz_seeds ${corpus})
+set_tests_properties(fuzz.seeds PROPERTIES FIXTURES_SETUP fuzz_corpus)
+add_custom_target(fuzzers DEPENDS fuzz_seeds)
+add_library(fuzz_replay_main OBJECT replay_main.c)
+target_link_libraries(fuzz_replay_main PRIVATE fuzz_support)
+foreach(name scan record replay recording)
+    add_executable(fuzz_${name}_replay ${name}.c)
+    target_link_libraries(fuzz_${name}_replay PRIVATE fuzz_replay_main fuzz_support)
+    recoup_test(fuzz.${name}
+        COMMAND fuzz_${name}_replay -50 ${corpus}/${name}
+        ${CMAKE_CURRENT_SOURCE_DIR}/inputs/${name})
+    set_tests_properties(fuzz.${name} PROPERTIES FIXTURES_REQUIRED fuzz_corpus)
+    if(RECOUP_FUZZ)
+        add_executable(fuzz_${name} ${name}.c)
+        target_link_libraries(fuzz_${name} PRIVATE fuzz_support)
+        target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
+        add_dependencies(fuzzers fuzz_${name})
+    endif()
+endforeach()
+# The readers of users' text need the whole loader; mutate_main.c changes the seeds by itself.
+if(NOT RECOUP_LIBRARY_ONLY)
+    file(GLOB seeds_scenario CONFIGURE_DEPENDS
+        ${PROJECT_SOURCE_DIR}/tests/cli/scenarios/*.yaml ${CMAKE_CURRENT_SOURCE_DIR}/inputs/scenario/*)
+    recoup_glob(seeds_sweep ${CMAKE_CURRENT_SOURCE_DIR}/inputs/sweep/*)
+    recoup_glob(seeds_where ${CMAKE_CURRENT_SOURCE_DIR}/inputs/where/*)
+    add_library(fuzz_text_support STATIC support_fuzz_text.c)
+    target_link_libraries(fuzz_text_support PUBLIC fuzz_support loader_sweep)
+    target_compile_definitions(fuzz_text_support PUBLIC RECOUP_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+    add_library(fuzz_mutate_main OBJECT mutate_main.c)
+    target_link_libraries(fuzz_mutate_main PRIVATE fuzz_support)
+    foreach(name scenario sweep where)
+        add_executable(fuzz_${name}_mutate ${name}.c)
+        target_link_libraries(fuzz_${name}_mutate PRIVATE fuzz_mutate_main fuzz_text_support)
+        recoup_test(fuzz.${name} COMMAND fuzz_${name}_mutate 500 ${seeds_${name}})
+        if(RECOUP_FUZZ)
+            add_executable(fuzz_${name} ${name}.c)
+            target_link_libraries(fuzz_${name} PRIVATE fuzz_text_support)
+            target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
+            add_dependencies(fuzzers fuzz_${name})
+        endif()
+    endforeach()
+endif()
