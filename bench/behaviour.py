@@ -69,7 +69,8 @@ HARMFUL = ('high-availability.type: zookeeper\nexecution.batch.job-recovery.enab
 # What depends on the clock, on the build or on the order of the runs.
 VOLATILE_TEXT = re.compile(r'(?<=digest)\W+[0-9a-f]{16}|(?<=commit)\W+[0-9a-f]{12}(-dirty)?'
                            r'|\d{4}-\d\d-\d\d[T ]\d\d:\d\d\S*|simulated \d+ runs in all'
-                           r'|"(wall|elapsed|cpu)_ns": \d+|^recoup: .*(of \d+ \w+$|runs/s).*\n', re.M)
+                           r'|"(wall|elapsed|cpu)_ns": \d+'
+                           r'|^recoup: .*(of \d+ \w+$|runs/s).*\n', re.M)
 # Besides those, the caches, and the advice that `recommend` prints.
 VOLATILE_TABLES = {'execution', 'build', 'info', 'trial', 'fleet_runs', 'fleet_decision', 'cell',
                    'cell_run', 'sweep_advice'}

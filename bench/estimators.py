@@ -3,7 +3,8 @@
 
 Each method takes pairs in the order of their crash times.
 
-recoup         The program's, as in validation/statistics.md. tests/commands/sweep/intervals.py gives the
+recoup         The program's, as in validation/statistics.md.
+               tests/commands/sweep/intervals.py gives the
                same ends, but searches for them, which is too slow for this many samples.
 unstratified   The program's for runs that are not stratified.
 paired         Fieller's, with Student's n - 1 degrees of freedom and no regard to strata.
@@ -19,7 +20,7 @@ import sys
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'tests' / 'commands' / 'sweep'))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'tests/commands/sweep'))
 from intervals import Z, t_quantile  # noqa: E402
 
 RESAMPLES = 399

@@ -12,7 +12,7 @@ import re
 import sys
 from collections.abc import Iterator
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'tests', 'checks', 'tidy'))
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '../tests/checks/tidy'))
 import source  # noqa: E402
 
 KINDS = ('condition', 'statement', 'off-by-one')

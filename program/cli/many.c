@@ -155,26 +155,6 @@ int cli_many_execute(struct cli_many *many, struct experiment_table *table)
     return CLI_DONE;
 }
 
-bool cli_many_sweep(struct cli_many *many, struct sweep_options *options,
-                    struct sweep_outcome *outcome)
-{
-    options->version = RECOUP_VERSION;
-    options->workers = many->workers;
-    options->events = cli_many_events(many, "runs");
-    options->simulations = many->simulations;
-    sweep_outcome_release(outcome);
-    const bool succeeded = sweep_run_all(options, outcome);
-
-    cli_many_close_line(many);
-    return succeeded;
-}
-
-int cli_many_complain_of_sweep(struct sweep_outcome *outcome)
-{
-    cli_complain("%s", util_text_string(&outcome->message));
-    return outcome->refused ? CLI_USAGE : CLI_OUTSIDE;
-}
-
 int cli_many_check_runs(const struct experiment_table *table, uint32_t one)
 {
     uint32_t shown = 0;

@@ -7,7 +7,6 @@
 #include "cli/overrides.h"
 #include "cli/program.h"
 #include "cli/signals.h"
-#include "commands/sweep/runner/sweep.h"
 #include "experiment/table.h"
 
 #define CLI_DEADLINE_OPTION                                                                        \
@@ -52,12 +51,6 @@ void cli_many_progress(void *context, const char *line, int64_t now_ns);
 void cli_many_close_line(struct cli_many *many);
 // Makes all runs. CLI_DONE: at least one has been made, and all unless `drained`.
 int cli_many_execute(struct cli_many *many, struct experiment_table *table);
-// Completes the options of a sweep, and runs it. `outcome` must be zeroed or from an earlier call,
-// and is to be released. Returns false if it has an error message.
-bool cli_many_sweep(struct cli_many *many, struct sweep_options *options,
-                    struct sweep_outcome *outcome);
-// Prints that message and returns its exit code.
-int cli_many_complain_of_sweep(struct sweep_outcome *outcome);
 // The exit code for a case's runs that have no result, show a bug or met the event limit. It prints
 // a message for the first kind.
 int cli_many_check_runs(const struct experiment_table *table, uint32_t one);

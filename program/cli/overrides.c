@@ -6,7 +6,7 @@
 
 #include "cli/lint_config.h"
 #include "cli/output.h"
-#include "commands/advise/cells/job.h"
+#include "hazards/catalogue.h"
 #include "loader/loader.h"
 #include "loader/redact.h"
 #include "util/allocate.h"
@@ -77,7 +77,7 @@ int cli_overrides_collect(struct cli_overrides *overrides, const struct cli_argu
         code = cli_job_open(job, arguments);
     }
     if (code == CLI_DONE && arguments->command->job != CLI_ADVISES_JOB && job->config != NULL) {
-        advise_config_overrides(job->config, job->config_path, &overrides->sets);
+        hazard_overrides_add_config(job->config, job->config_path, &overrides->sets);
     }
     for (uint32_t i = 0; i < arguments->n_given; i++) {
         const struct cli_given *given = &arguments->given[i];

@@ -20,7 +20,7 @@
 
 _Static_assert(RUN_COLUMN_COUNT == 58 && DATABASE_VERSION == 15,
                "Stored databases get a new column only with a new version. Raise "
-               "RESULTS_DATABASE_VERSION in database.h, and then update both numbers here.");
+               "DATABASE_VERSION in database.h, and then update both numbers here.");
 
 // A metric that the earlier version did not know stays null in its runs.
 static void add_missing_columns(struct database *database)

@@ -20,7 +20,7 @@
 
 #include "util/text.h"
 
-#define EXPERIMENT_FILES_MAX 100000u // scenarios of one campaign
+#define EXPERIMENT_FILES_MAX 100000u // scenarios of one experiment
 #define EXPERIMENT_DEPTH_MAX 32u     // folders in one another
 
 // What a file is, by its top-level keys.

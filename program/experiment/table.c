@@ -96,7 +96,7 @@ static uint32_t *order_cases(const struct experiment_table *many)
     return order;
 }
 
-// Seed by seed, so that an interrupted campaign says something about every case.
+// Seed by seed, so that an interrupted experiment says something about every case.
 static bool next_item(void *context, uint64_t *item)
 {
     struct execution *e = context;

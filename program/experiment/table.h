@@ -16,12 +16,12 @@
 #define EXPERIMENT_WORKERS_MAX 1024u
 
 struct experiment_cell {
-    struct scenario scenario; // loaded by the caller; belongs to the campaign
+    struct scenario scenario; // loaded by the caller; belongs to the experiment
     // From the previous case, as loader/failure.h defines a failure. Such cases share
     // their fault-free run.
     bool differs_only_in_failure;
-    // Or NULL. With these, `scenario` is a copy of the campaign's lender that has other faults and
-    // a seed of its own. Its texts are still those of the lender.
+    // Or NULL. With these, `scenario` is a copy of the experiment's lender that has other faults
+    // and a seed of its own. Its texts are still those of the lender.
     struct model_fault *faults;
     bool has_own_faults; // a cell of an experiment that has those of its scenario
     bool is_usual_run;   // a cell of an experiment that has no failure
@@ -41,7 +41,7 @@ struct experiment_table {
     // twin is known.
     bool branches;
     const char *version;
-    // Of the runs of other campaigns; may be NULL. Usual runs then have no fingerprints.
+    // Of the runs of other experiments; may be NULL. Usual runs then have no fingerprints.
     struct experiment_cache *cache;
     struct experiment_counter *simulations; // may be NULL
     struct experiment_run *runs;            // case * n_seeds + seed

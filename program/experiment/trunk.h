@@ -26,7 +26,7 @@ struct experiment_trunk_options {
     bool omits_fingerprints;
     const char *version;
     uint64_t memory_bytes;        // that a run may take; 0: no limit
-    struct experiment_cache *cache; // shared with other processes and campaigns; may be NULL
+    struct experiment_cache *cache; // shared with other processes and experiments; may be NULL
     struct experiment_counter *simulations; // likewise
 };
 

@@ -292,6 +292,10 @@ void hazard_overrides_add(struct hazard_overrides *overrides, const char *format
 // Appends the overrides that simulate a fix.
 void hazard_overrides_add_fix(struct hazard_overrides *overrides,
                               const struct hazard_context *context, const struct hazard_fix *fix);
+// Appends the overrides that put a configuration into a scenario, with the profile of its Flink
+// version and the preset of its platform. `path` is "FILE" or "FILE#NAME".
+void hazard_overrides_add_config(const struct config *config, const char *path,
+                                 struct hazard_overrides *overrides);
 // Frees the overrides and zeroes the list.
 void hazard_overrides_release(struct hazard_overrides *overrides);
 

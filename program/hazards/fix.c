@@ -11,6 +11,7 @@
 #include "loader/storage_profiles.h"
 #include "sim/assert.h"
 #include "util/array.h"
+#include "util/json.h"
 #include "util/names.h"
 
 // Several processes may read the same included file, and those of one role the same YAML anchor.
@@ -371,6 +372,25 @@ void hazard_overrides_add_fix(struct hazard_overrides *overrides,
         }
     }
     follow_ask_timeout(overrides, context, fix);
+}
+
+void hazard_overrides_add_config(const struct config *config, const char *path,
+                                 struct hazard_overrides *overrides)
+{
+    struct util_text quoted = {0};
+    if (config->n_overlays == 0) {
+        util_yaml_scalar(&quoted, path);
+    } else {
+        struct util_json json;
+        util_json_init(&json, &quoted);
+        util_json_array(&json);
+        for (uint32_t i = 0; i <= config->n_overlays; i++) {
+            util_json_string(&json, i == 0 ? path : config->overlays[i - 1]);
+        }
+        util_json_end_array(&json);
+    }
+    hazard_overrides_add(overrides, "config-file=%s", util_text_string(&quoted));
+    util_text_release(&quoted);
 }
 
 void hazard_overrides_release(struct hazard_overrides *overrides)

@@ -144,7 +144,7 @@ static bool run(struct weighing *w, const char *const *sets, uint32_t n_sets, co
                                       .arena = &w->arena};
     struct model_result result = {.state = MODEL_JOB_FAILED};
     int64_t faultless_ns = 0;
-    bool good = scenario_trial_run(&trial, &result, &faultless_ns, w->errors);
+    bool good = scenario_run_once(&trial, &result, &faultless_ns, w->errors);
 
     w->runs += fault != NULL ? 2 : 1;
     w->makespan_ns = fault == NULL && result.state == MODEL_JOB_FINISHED ? result.makespan_ns

@@ -157,7 +157,7 @@ static bool can_be_simulated(const struct util_text *options)
                          "cluster: {workers: 1, slots: 1}\n"
                          "job: {stages: [{name: a, parallelism: 1, duration: 1 s}]}\nconfig:\n");
     util_text_bytes(&text, options->data, options->size);
-    bool is_valid = scenario_trial_run(&trial, &result, NULL, &errors);
+    bool is_valid = scenario_run_once(&trial, &result, NULL, &errors);
     sim_arena_release(&arena);
     model_result_release(&result);
     util_text_release(&errors);

@@ -18,10 +18,10 @@ struct scenario_run_once { // all pointers are borrowed
     struct sim_arena *arena;             // the memory of the runs, with its limit
 };
 
-// Runs the trial and its fault-free run, without checking invariants. `result` must be zeroed, and
+// Makes the run and its fault-free run, without checking invariants. `result` must be zeroed, and
 // released afterwards. `faultless_ns` may be NULL; see model_run_pair. On failure, appends messages
 // to `errors` and returns false.
-bool scenario_trial_run(const struct scenario_run_once *trial, struct model_result *result,
-                        int64_t *faultless_ns, struct util_text *errors);
+bool scenario_run_once(const struct scenario_run_once *request, struct model_result *result,
+                       int64_t *faultless_ns, struct util_text *errors);
 
 #endif

@@ -62,7 +62,8 @@ class Digest(Case):
         self.assertEqual(self.compute(), self.digest)
         os.utime(self.folder / 'd.c', (1, 1))
         self.edit('recovery/job.c', '\n', '\r\n')
-        for name in ('recovery/._job.c', 'recovery/host/files.c', 'program/experiment/run/report.c'):
+        for name in ('recovery/._job.c', 'recovery/host/files.c',
+                     'program/experiment/run/report.c'):
             self.write(name, 'x')
         self.assertEqual(self.compute(), self.digest)
         self.assertEqual((self.folder / 'd.c').stat().st_mtime, 1)

@@ -1,6 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a new user sees first: names, help and short screens. Usage: test_help_and_names.py RECOUP"""
+"""What a new user sees first: names, help and short screens.
+
+    test_help_and_names.py RECOUP
+"""
 import json
 import math
 import os

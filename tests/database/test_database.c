@@ -599,5 +599,5 @@ static const struct CMUnitTest tests[] = {
 
 int main(int argc, char **argv)
 {
-    return check_main(argc, argv, "results_database", tests);
+    return check_main(argc, argv, "database", tests);
 }

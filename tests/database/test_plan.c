@@ -57,5 +57,5 @@ int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {cmocka_unit_test(each_refusal_has_its_reason)};
 
-    return check_main(argc, argv, "results_plan", tests);
+    return check_main(argc, argv, "plan", tests);
 }

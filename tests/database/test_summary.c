@@ -143,5 +143,5 @@ int main(int argc, char **argv)
     };
 
     support_prepare();
-    return check_main(argc, argv, "results_summary", tests);
+    return check_main(argc, argv, "summary", tests);
 }

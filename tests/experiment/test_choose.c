@@ -261,5 +261,5 @@ int main(int argc, char **argv)
         cmocka_unit_test(a_sound_job_always_gets_a_choice_within_the_limits),
     };
 
-    return check_main(argc, argv, "results_choose", tests);
+    return check_main(argc, argv, "choose", tests);
 }

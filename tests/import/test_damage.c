@@ -128,5 +128,5 @@ int main(int argc, char **argv)
     static const struct CMUnitTest tests[] = {cmocka_unit_test(texts),
                                               cmocka_unit_test(compressed)};
 
-    return check_main(argc, argv, "results_import_damage", tests);
+    return check_main(argc, argv, "import_damage", tests);
 }

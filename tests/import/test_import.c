@@ -617,5 +617,5 @@ int main(int argc, char **argv)
         cmocka_unit_test(nothing_is_overwritten),
     };
 
-    return check_main(argc, argv, "results_import", tests);
+    return check_main(argc, argv, "import", tests);
 }

@@ -84,7 +84,7 @@ def copy_sources(source, out):
 
 def follow_manual(build, recoup, *pages):
     """Runs the commands of these pages with an installed program, outside the checkout."""
-    return run([sys.executable, build.source / 'tests' / 'checks' / 'docs' / 'commands.py', build.source,
+    return run([sys.executable, build.source / 'tests/checks/docs/commands.py', build.source,
                 '--recoup', recoup, *(f'--only={page}' for page in pages)])
 
 

@@ -126,5 +126,5 @@ static const struct CMUnitTest tests[] = {
 
 int main(int argc, char **argv)
 {
-    return check_main(argc, argv, "results_json", tests);
+    return check_main(argc, argv, "json", tests);
 }

@@ -119,5 +119,5 @@ static const struct CMUnitTest tests[] = {
 
 int main(int argc, char **argv)
 {
-    return check_main(argc, argv, "results_output_file", tests);
+    return check_main(argc, argv, "output_file", tests);
 }

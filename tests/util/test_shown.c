@@ -94,5 +94,5 @@ static const struct CMUnitTest tests[] = {
 
 int main(int argc, char **argv)
 {
-    return check_main(argc, argv, "results_shown", tests);
+    return check_main(argc, argv, "shown", tests);
 }

@@ -102,5 +102,5 @@ static const struct CMUnitTest tests[] = {
 
 int main(int argc, char **argv)
 {
-    return check_main(argc, argv, "results_units", tests);
+    return check_main(argc, argv, "units", tests);
 }

@@ -5,10 +5,52 @@
 #include <string.h>
 
 #include "cli/output.h"
-#include "commands/sweep/input.h"
+#include "commands/advise/default_sweep.h"
 #include "loader/loader.h"
 #include "loader/redact.h"
 #include "util/shell.h"
+
+bool cli_many_sweep(struct cli_many *many, struct sweep_options *options,
+                    struct sweep_outcome *outcome)
+{
+    options->version = RECOUP_VERSION;
+    options->workers = many->workers;
+    options->events = cli_many_events(many, "runs");
+    options->simulations = many->simulations;
+    sweep_outcome_release(outcome);
+    const bool succeeded = sweep_run_all(options, outcome);
+
+    cli_many_close_line(many);
+    return succeeded;
+}
+
+int cli_many_complain_of_sweep(struct sweep_outcome *outcome)
+{
+    cli_complain("%s", util_text_string(&outcome->message));
+    return outcome->refused ? CLI_USAGE : CLI_OUTSIDE;
+}
+
+void cli_complain_sweep_messages(const struct scenario_message *messages, uint32_t n_messages,
+                                 const char *severity)
+{
+    for (uint32_t i = 0; i < n_messages; i++) {
+        struct scenario_message message = messages[i];
+        // The default sweep is no file, so a position in it is useless.
+        if (message.file != NULL && strcmp(message.file, ADVICE_SWEEP_NAME) == 0) {
+            message = (struct scenario_message){.file = "recoup", .text = message.text};
+        }
+        cli_complain_input(&message, 1, severity);
+    }
+}
+
+int cli_complain_sweep(const struct scenario_sweep *sweep, int error)
+{
+    cli_complain_sweep_messages(sweep->errors, sweep->n_errors, NULL);
+    if (sweep->errors_cut) {
+        cli_complain("there are more errors; fix these first");
+    }
+    return scenario_or_exit(error) == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
+}
 
 static enum advise_status execute(void *context, struct experiment_table *table)
 {

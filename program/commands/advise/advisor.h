@@ -7,6 +7,7 @@
 #include "cli/lint_config.h"
 #include "cli/many.h"
 #include "commands/advise/advice.h"
+#include "commands/sweep/runner/sweep.h"
 
 #define CLI_ADVISOR_RUNS 40u // the default for one job
 
@@ -33,5 +34,17 @@ struct advise_input cli_advisor_input(struct cli_advisor *advisor);
 int cli_advisor_rates(const struct cli_arguments *arguments, struct advise_rates *rates);
 // Reports the error of a job and returns its exit code. An interruption gives CLI_DONE.
 int cli_advisor_check(const struct cli_advisor *advisor, const struct advise_job *job);
+
+// Completes the options of a sweep, and runs it. `outcome` must be zeroed or from an earlier call,
+// and is to be released. Returns false if it has an error message.
+bool cli_many_sweep(struct cli_many *many, struct sweep_options *options,
+                    struct sweep_outcome *outcome);
+// Prints that message and returns its exit code.
+int cli_many_complain_of_sweep(struct sweep_outcome *outcome);
+// Prints the errors of a sweep that was loaded with this status. Returns the exit code.
+int cli_complain_sweep(const struct scenario_sweep *sweep, int error);
+// Prints a sweep's errors or warnings, as cli_complain_input does.
+void cli_complain_sweep_messages(const struct scenario_message *messages, uint32_t n_messages,
+                                 const char *severity);
 
 #endif

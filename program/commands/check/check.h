@@ -37,7 +37,7 @@ struct check_report {
     bool is_orphan; // it is a baseline without a scenario
     enum check_status status;
     enum util_verdict verdict;   // a pass if it is skipped; while it is open, the check cannot tell
-    uint32_t code;               // CAMPAIGN_CODE_...: the worst of its runs
+    uint32_t code;               // CHECK_CODE_...: the worst of its runs
     // Reasons why the check cannot tell, unless it fails. `details` has the particulars.
     bool has_untested_bound;     // or fault, or outcome
     bool is_unclear;             // the runs can neither show nor rule out a regression
@@ -56,7 +56,7 @@ struct check_report {
 struct check_item {
     const struct experiment_file *file;
     char *baseline_path;
-    // From check_load to check_unload, so that a campaign's memory does not grow
+    // From check_load to check_unload, so that a check's memory does not grow
     // with what its scenarios hold.
     struct scenario scenario;
     bool loaded; // `scenario` is valid; else its errors say why it is not
@@ -120,7 +120,7 @@ void check_statistical(const struct check *check, struct check_item *item, uint3
 // Whether the items that are still open can change the text of check_drift_summary.
 bool check_awaits_summary(const struct check *check);
 
-// What the caller is told while the campaign runs.
+// What the caller is told while the check runs.
 struct check_events {
     struct pool_events progress; // of the items, then of each statistical item's runs
     void (*ended)(void *context,

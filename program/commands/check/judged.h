@@ -11,7 +11,7 @@
 
 struct check_judged {
     struct run_judgement judgement;
-    uint32_t code; // CAMPAIGN_CODE_...; a doubt alone leaves it DONE
+    uint32_t code; // CHECK_CODE_...; a doubt alone leaves it DONE
     // Of the run with the given seed, or with the scenario's own.
     enum model_outcome outcome;
     enum model_root_cause cause;

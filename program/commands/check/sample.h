@@ -47,7 +47,7 @@ struct check_sample {
 
 // Returns the number of failure types that a new baseline of the scenario has.
 uint32_t check_sample_count_types(const struct scenario *scenario, int64_t pause_ns);
-// Runs the failures of a loaded item. Returns a CAMPAIGN_CODE_...; unless that is DONE or
+// Runs the failures of a loaded item. Returns a CHECK_CODE_...; unless that is DONE or
 // INCOMPLETE (interrupted), the reason is appended to `problems`. The sample must be released in
 // every case.
 uint32_t check_sample_run(struct check_sample *sample, const struct check_item *item,

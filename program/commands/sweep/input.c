@@ -21,32 +21,10 @@
 #include "util/json.h"
 #include "util/names.h"
 
-static void complain_of_messages(const struct scenario_message *messages, uint32_t n_messages,
-                                 const char *severity)
-{
-    for (uint32_t i = 0; i < n_messages; i++) {
-        struct scenario_message message = messages[i];
-        // The default sweep is no file, so a position in it is useless.
-        if (message.file != NULL && strcmp(message.file, ADVICE_SWEEP_NAME) == 0) {
-            message = (struct scenario_message){.file = "recoup", .text = message.text};
-        }
-        cli_complain_input(&message, 1, severity);
-    }
-}
-
-int cli_complain_sweep(const struct scenario_sweep *sweep, int error)
-{
-    complain_of_messages(sweep->errors, sweep->n_errors, NULL);
-    if (sweep->errors_cut) {
-        cli_complain("there are more errors; fix these first");
-    }
-    return scenario_or_exit(error) == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
-}
-
 static int print_messages(const struct scenario_sweep *sweep, int status)
 {
     int code = cli_complain_sweep(sweep, status);
-    complain_of_messages(sweep->warnings, sweep->n_warnings, "warning");
+    cli_complain_sweep_messages(sweep->warnings, sweep->n_warnings, "warning");
     return code;
 }
 

@@ -12,7 +12,5 @@
 // For a job, or a file with advised fixes, `advised` receives the plan; otherwise it stays zeroed.
 int cli_sweep_load(struct cli_advisor *advisor, struct advice_sweep_job *advised,
                    struct scenario_sweep *sweep);
-// Prints the errors of a sweep that was loaded with this status. Returns the exit code.
-int cli_complain_sweep(const struct scenario_sweep *sweep, int error);
 
 #endif

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Many runs at once: worker processes that each make many runs, and one parent that hands out the
-// work and takes the results. A worker that dies takes one item along, not the campaign: the
+// work and takes the results. A worker that dies takes one item along, not the pool: the
 // parent learns which item, the signal and the last lines of its standard error, and starts
 // another worker.
 //
@@ -90,7 +90,7 @@ struct pool_events {
     void (*remark)(void *context, const char *line);
 };
 
-// The items 0 to n - 1, in this order, for a campaign that needs no order of its own.
+// The items 0 to n - 1, in this order, for a caller that needs no order of its own.
 struct pool_range {
     uint64_t n;
     bool (*is_wanted)(void *context, uint64_t item); // NULL: all are
@@ -103,7 +103,7 @@ struct pool_range {
 struct pool_tasks {
     void *context;
     // In a new worker, before its first item: makes what it keeps (an arena, say). False, or a
-    // death in here, ends the campaign as POOL_OUTSIDE; what it wrote to standard error says
+    // death in here, ends the pool as POOL_OUTSIDE; what it wrote to standard error says
     // why. May be NULL.
     bool (*start)(void *context, void **worker);
     // In a worker: does one item.
@@ -114,7 +114,7 @@ struct pool_tasks {
     bool (*next)(void *context, uint64_t *item);
     struct pool_range range; // is handed out if `next` is NULL; its events apply in any case
     // An item has ended, once each; what `outcome` points to lives until the return. False stops
-    // the campaign (the disk is full, say).
+    // the pool (the disk is full, say).
     bool (*done)(void *context, uint64_t item, const struct pool_outcome *outcome);
     // Asked several times a second with the monotonic clock, for progress. May be NULL.
     void (*tick)(void *context, int64_t now_ns);
@@ -135,7 +135,7 @@ enum pool_result {
 // worker that it had not begun are handed out again, and so are those that it had done but not yet
 // answered: work() may see an item twice, done() never. After a stop or a drain such items may
 // have had no done() at all. Workers ignore SIGINT and SIGHUP, which a terminal sends to all of a
-// group, and are killed when the parent dies. A worker that dies of SIGTERM while the campaign
+// group, and are killed when the parent dies. A worker that dies of SIGTERM while the pool
 // drains has not crashed, and its items get no done(). Workers ignore SIGTERM if the parent does,
 // or if there is no `drain`. While it runs, SIGPIPE is ignored and SIGCHLD at its default.
 // `message` has room for `size` bytes: after POOL_OUTSIDE what went wrong and what to do, else

@@ -135,7 +135,7 @@ static bool run(struct model_result *result, const char *path,
         .path = path, .overrides = *overrides, .replace_faults = true, .arena = &arena};
 
     sim_arena_init(&arena, util_memory_share(1));
-    bool succeeded = scenario_trial_run(&trial, result, NULL, errors);
+    bool succeeded = scenario_run_once(&trial, result, NULL, errors);
     sim_arena_release(&arena);
     return succeeded;
 }

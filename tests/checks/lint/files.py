@@ -18,7 +18,8 @@ sys.path.insert(0, os.path.join(HERE, '..', 'tidy'))
 from source import tracked_files  # noqa: E402
 
 LIST = os.path.join(HERE, 'old-files.txt')
-BEFORE = '26a685b'
+# The last commit that moved and renamed so much that git cannot follow files across it.
+BEFORE = 'a24b1a96'
 HEAD = '''# Sources that are older than the linters, which leave them alone, one a line.
 # After a move or removal: tests/checks/lint/files.py --update .
 '''
@@ -53,11 +54,6 @@ def is_c(_, name):
     return name.endswith(('.c', '.h'))
 
 
-def is_source(root, name):
-    return name.endswith('.js') or is_c(root, name) or is_python(root, name) or is_shell(
-        root, name)
-
-
 def old_files():
     with open(LIST, encoding='utf-8') as stream:
         return [line.rstrip('\n') for line in stream if not line.startswith('#')]
@@ -68,22 +64,16 @@ def new_files(root):
     return [name for name in tracked_files(root) if name not in old]
 
 
-def without_one_folder(name):
-    parts = name.split('/')
-    return ['/'.join(parts[:i] + parts[i + 1:]) for i in range(len(parts) - 1)]
-
-
 def old_by_history(root):
-    """Sources that git does not call added since BEFORE; None where the history is absent."""
+    """The files that BEFORE lists, by their names of today; None where the history is absent."""
+    listed = git(root, 'show', f'{BEFORE}:tests/checks/lint/old-files.txt')
     # Git's default of 50% takes a moved header that has since grown for a new file.
-    added = git(root, 'diff', '-M40%', '-l0', '--diff-filter=A', '--name-only', '-z', BEFORE)
-    if added is None:
+    moves = git(root, 'diff', '-M40%', '-l0', '--diff-filter=R', '--name-status', BEFORE)
+    if listed is None or moves is None:
         return None
-    # Git no longer recognizes a file that has changed much since it moved into a new folder.
-    earlier = git(root, 'ls-tree', '-r', '--name-only', '-z', BEFORE).split('\0')
-    gone = set(earlier) - set(tracked_files(root))
-    added = {name for name in added.split('\0') if gone.isdisjoint(without_one_folder(name))}
-    return [name for name in tracked_files(root) if name not in added and is_source(root, name)]
+    moved = dict(line.split('\t')[1:] for line in moves.splitlines())
+    old = {moved.get(name, name) for name in listed.splitlines()}
+    return [name for name in tracked_files(root) if name in old]
 
 
 def faults(root, listed):

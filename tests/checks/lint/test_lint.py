@@ -32,7 +32,7 @@ def plant(root, kind):
 
 
 def outcome(root, kind):
-    done = subprocess.run([sys.executable, os.path.join(root, 'tests', 'checks', 'lint', 'lint.py'), kind,
+    done = subprocess.run([sys.executable, os.path.join(root, 'tests/checks/lint/lint.py'), kind,
                            root, '--build', root], stdout=subprocess.PIPE, text=True)
     return done.returncode, done.stdout
 
@@ -42,7 +42,8 @@ def check(kind):
     name, _, message = PLANTED[kind]
     with tempfile.TemporaryDirectory() as root:
         for folder in ('lint', 'tidy'):
-            shutil.copytree(os.path.join(HERE, '..', folder), os.path.join(root, 'tests', 'checks', folder))
+            shutil.copytree(os.path.join(HERE, '..', folder),
+                            os.path.join(root, 'tests', 'checks', folder))
         shutil.copy(os.path.join(HERE, '..', '..', '..', '.clang-tidy'), root)
         plant(root, kind)
         code, output = outcome(root, kind)

@@ -134,7 +134,8 @@ class Summary(unittest.TestCase):
         cases = ''.join(f'<testcase name="t{n}" time="{n}.2" status="run"/>' for n in range(40))
         (self.root / 'quick-tests.xml').write_text(f'<testsuite>{cases}</testsuite>')
         printed = subprocess.check_output(
-            [sys.executable, ROOT / 'tests/checks/summary/summary.py', self.root, 'quick'], text=True)
+            [sys.executable, ROOT / 'tests/checks/summary/summary.py', self.root, 'quick'],
+            text=True)
         self.assertEqual(re.findall(r'(\d+) s  quick t\1', printed),
                          [str(n) for n in range(39, 9, -1)])
 

@@ -26,19 +26,20 @@ ASSERTING_FOLDERS = ('recovery', 'sim', 'models')
 
 UNLAYERED = ('tests', 'bench', 'examples', 'packaging')  # may include from all folders
 # Which folders a folder may include from.
-LAYERS = ('util', 'scenarios', 'importers', 'flink', 'results', 'campaigns', 'advisor', 'cli')
+LAYERS = ('util', 'config', 'loader', 'import', 'hazards', 'experiment', 'database', 'charts',
+          'cli', 'commands', 'tools')
 ARROWS = {layer: {*LAYERS[:i + 1], 'models', 'sim', 'recovery'} for i, layer in enumerate(LAYERS)}
 ARROWS.update({
     'recovery': {'recovery'},
     'sim': {'sim'},
     'models': {'models', 'sim', 'recovery'},
     'util': {'util', 'sim'},
-    'inspect': {'inspect', 'util', 'models', 'sim', 'recovery'},
-    'campaigns': ARROWS['campaigns'] | {'inspect'},
-    'cli': ARROWS['cli'] | {'inspect'},
 })
-PROGRAM = {*LAYERS, 'inspect'}  # the modules in program/
+PROGRAM = set(LAYERS)  # the modules in program/
 
+ANSWER = {'commands/recommend', 'commands/recommend/stored', 'commands/recommend/choice',
+          'commands/recommend/text'}
+ADVICE = {'commands/advise', 'commands/advise/cells', 'commands/advise/text'}
 # Which rooms of its own top folder a room may include from, by the folder or the single header. A
 # file in a top folder itself may use its rooms, but for those of models/: there the headers lie on
 # top, as what the parts of the modelled world know of each other, and no room knows another one.
@@ -54,54 +55,52 @@ ROOMS = {
     'models/faults': {'models'},
     'models/checks': {'models'},
     'util/input': {'util'},
-    'scenarios/config': {'config/sql/sql.h'},
-    'config/sql': {'scenarios/config'},
-    'scenarios/loader': {'scenarios/config'},
-    'loader/faults': {'scenarios/loader'},
-    'loader/flink': {'scenarios/loader', 'scenarios/config'},
-    'loader/traces': {'scenarios/loader'},
-    'loader/sweep': {'scenarios/loader'},
-    'loader/print': {'scenarios/config', 'scenarios/loader', 'loader/sweep'},
-    'import/rest': {'importers'},
-    'flink/hazards': set(),
-    'hazards/entries': {'flink/hazards'},
-    'flink/logs': set(),
-    'flink/eventlog': set(),
-    'results/web': set(),
-    'results/run': set(),
-    'results/statistics': {'results/run'},
-    'results/database': {'results/run', 'results/statistics'},
-    # The choice cannot include text/, and so cannot call it, not even through stored/.
-    'commands/recommend/stored': {'results/run', 'results/database', 'results/survey'},
-    'commands/recommend/choice': {'results/run', 'results/statistics', 'results/database',
-                                 'results/survey', 'commands/recommend/stored'},
-    'results/recommend': {'results/database', 'results/survey', 'commands/recommend/stored',
-                          'commands/recommend/choice', 'commands/recommend/text/text.h'},
-    'commands/recommend/text': {'results/run', 'results/statistics', 'results/database',
-                               'results/survey', 'commands/recommend/stored',
-                               'commands/recommend/choice', 'results/recommend'},
-    'commands/recommend/objective': {'results/run', 'results/statistics', 'results/database',
-                                    'results/survey', 'commands/recommend/stored',
-                                    'commands/recommend/choice', 'results/recommend',
-                                    'commands/recommend/text'},
-    'results/survey': {'results/run', 'results/statistics', 'results/database'},
-    'results/figures': {'results/web', 'results/run', 'results/survey'},
-    'results/report': {'results/web', 'results/run', 'results/database', 'results/survey',
-                       'results/figures', 'commands/recommend/stored', 'commands/recommend/choice',
-                       'results/recommend', 'commands/recommend/text'},
-    'results/play': {'results/web', 'results/run'},
+    'config/sql': {'config'},
+    'loader/faults': {'loader'},
+    'loader/flink': {'loader'},
+    'loader/traces': {'loader'},
+    'loader/sweep': {'loader'},
+    'loader/print': {'loader', 'loader/sweep'},
+    'import/rest': {'import'},
+    'hazards/entries': {'hazards'},
     'experiment/pool': set(),
-    'tools/fuzz': {'campaigns', 'experiment/pool'},
-    'commands/sweep/runner': {'campaigns', 'experiment/pool'},
-    'commands/run/trail': {'campaigns', 'experiment/pool'},
-    'tools/explain': {'campaigns', 'experiment/pool', 'commands/run/trail'},
-    'commands/check': {'campaigns', 'experiment/pool', 'commands/run/trail'},
-    'commands/advise/cells': set(),
-    'commands/advise': {'commands/advise/cells'},
-    'commands/advise/text': {'commands/advise', 'commands/advise/cells'},
-    'commands/advise/fleet': {'commands/advise', 'commands/advise/cells', 'commands/advise/text'},
-    'tools/postmortem': set(),
+    'experiment/run': set(),
+    'experiment/statistics': {'experiment/run'},
+    'database/grid': {'database'},
+    'charts/web': set(),
     'cli/inputs': {'cli'},
+    'commands/import': set(),
+    'commands/lint': set(),
+    'commands/run/trail': set(),
+    'commands/run': {'commands/run/trail'},
+    'commands/check': {'commands/run/trail'},
+    # The choice cannot include text/, and so cannot call it, not even through stored/.
+    'commands/recommend/stored': set(),
+    'commands/recommend/choice': {'commands/recommend/stored'},
+    'commands/recommend/text': ANSWER - {'commands/recommend'},
+    'commands/recommend/objective': ANSWER - {'commands/recommend'},
+    'commands/recommend': ANSWER | {'commands/recommend/objective'},
+    'commands/merge': {'commands/recommend'},
+    'commands/report': ANSWER,
+    # The advice tunes its settings with a sweep, and the command `sweep` gives advice.
+    'commands/sweep/runner': ANSWER,
+    'commands/advise/cells': set(),
+    'commands/advise/text': ADVICE | ANSWER,
+    'commands/advise/fleet': ADVICE,
+    'commands/advise/drill': ADVICE,
+    'commands/advise': ADVICE | ANSWER | {'commands/advise/fleet/command.h',
+                                          'commands/advise/drill/command.h',
+                                          'commands/sweep/runner/sweep.h'},
+    'commands/sweep': ADVICE | ANSWER | {'commands/sweep/runner'},
+    'tools/curve': set(),
+    'tools/diff': set(),
+    'tools/explain': {'tools/store/replay.h'},
+    'tools/fuzz': set(),
+    'tools/play': set(),
+    'tools/postmortem': {'tools/postmortem/logs'},
+    'tools/postmortem/logs': set(),
+    'tools/store': {'tools/store/eventlog'},
+    'tools/store/eventlog': set(),
 }
 ROOM_FILES_MAX = 40    # C files of a folder; a source and its header count once
 ROOM_PREFIX_MAX = 5    # of them that share a prefix, which then is the name of a folder
@@ -111,8 +110,9 @@ RUNNERS = ('test', 'support')  # prefixes by which CMake finds what to build
 MIGRATIONS = ('program/database/migrate.c', 'program/loader/baseline.c',
               'program/loader/old_keys.c', 'recovery/replayer.c', 'recovery/log/')
 # These folders read stored formats. Others ask for versions of Flink and its connectors.
-READERS = ('program/results/', 'program/experiment/', 'program/cli/', 'program/tools/store/',
-           'program/loader/', 'recovery/')
+READERS = ('program/loader/', 'program/experiment/', 'program/database/', 'program/charts/',
+           'program/cli/', 'program/commands/', 'program/tools/store/', 'program/tools/diff/',
+           'recovery/')
 # A comparison with a particular version, or its order against today's.
 VERSION_TEST = re.compile(
     r'\b(?:\w+_)?(?:version|schema|(?<=[>.])selection)'
@@ -137,7 +137,9 @@ BANNED = {
 }
 SLEEPS = r'sleep|usleep|nanosleep|clock_nanosleep|thrd_sleep'
 LIBM = r'powf?|expf?|logf?|log2|log10|log1p|expm1|tgamma|lgamma|sin|cos|tan|fma'
-BANNED_FREE = ('recovery/host/', 'program/experiment/', 'program/commands/advise/fleet/', 'program/cli/',
+BANNED_FREE = ('recovery/host/', 'program/experiment/pool/', 'program/commands/sweep/runner/',
+               'program/commands/check/', 'program/commands/advise/fleet/', 'program/tools/fuzz/',
+               'program/commands/run/single.c', 'program/tools/diff/side.c', 'program/cli/',
                'tests/', 'bench/')
 # It asks for the process id only while it exits, so no result can depend on the answer.
 BANNED_EXCUSED = {('program/util/allocate.c', 'getpid')}
@@ -255,7 +257,7 @@ def check_guard(tidy, name, text):
 def check_banned(tidy, name, text):
     code = source.code_only(text)
     rules = {}
-    if not name.startswith(BANNED_FREE):
+    if not name.startswith(BANNED_FREE) and not name.endswith('command.c'):
         rules.update(BANNED)
         if re.search(r'"[^"\n]*%p', text):
             tidy.report(name, 1, 'prints an address (%p); print an index or a name')
@@ -291,8 +293,8 @@ def check_rooms(tidy, name, text):
     if top not in ARROWS or room == top:
         return
     if room not in ROOMS:
-        tidy.report(name, 1, '%s/ is a new room; say in ROOMS of tests/checks/tidy/tidy.py what it may '
-                    'include from' % room)
+        tidy.report(name, 1, '%s/ is a new room; say in ROOMS of tests/checks/tidy/tidy.py what '
+                    'it may include from' % room)
         return
     for match in re.finditer(r'^\s*#\s*include\s+"([^"]+/[^"]+)"', text, re.MULTILINE):
         target = match.group(1)
@@ -412,8 +414,8 @@ def summarize_lengths(tidy):
     print('%d functions outside tests, median %g lines, longest %d'
           % (len(product), median, max(product)))
     if median > FUNCTION_LINES_MEDIAN:
-        tidy.report('tests/checks/tidy/tidy.py', 1, 'the median function has %g lines, the limit is %d; '
-                    'split the longest ones' % (median, FUNCTION_LINES_MEDIAN))
+        tidy.report('tests/checks/tidy/tidy.py', 1, 'the median function has %g lines, the limit '
+                    'is %d; split the longest ones' % (median, FUNCTION_LINES_MEDIAN))
 
 
 def summarize_assertions(tidy):

@@ -823,5 +823,5 @@ int main(int argc, char **argv)
     };
 
     support_prepare();
-    return check_main(argc, argv, "results_recommend", tests);
+    return check_main(argc, argv, "recommend", tests);
 }

@@ -133,7 +133,8 @@ class Screen(Case):
         self.check_pauses(screen)
 
     def test_the_timeouts_of_a_job_with_few_fixes(self):
-        self.user.write('job.yaml', JOB.replace(', assignment: fixed', '') + 'profile: flink-1.20\n')
+        self.user.write('job.yaml',
+                        JOB.replace(', assignment: fixed', '') + 'profile: flink-1.20\n')
         self.check_timeouts(self.sweep('job.yaml'))
 
     def test_a_job_with_a_sink(self):
@@ -148,7 +149,8 @@ class Screen(Case):
 
     def check_recommended_row(self):
         (options,) = self.one('SELECT options FROM v_advice WHERE is_recommended')
-        self.assertEqual(json.loads(options)['config.execution.batch.job-recovery.enabled'], 'false')
+        self.assertEqual(json.loads(options)['config.execution.batch.job-recovery.enabled'],
+                         'false')
         status, written, lost = self.one('SELECT status, bytes_written, lost_slot_hours '
                                          'FROM v_setting WHERE is_recommended')
         self.assertEqual((status, written), ('change', 0))

@@ -67,5 +67,5 @@ static const struct CMUnitTest tests[] = {
 
 int main(int argc, char **argv)
 {
-    return check_main(argc, argv, "results_lint", tests);
+    return check_main(argc, argv, "lint", tests);
 }

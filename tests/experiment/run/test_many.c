@@ -192,5 +192,5 @@ int main(int argc, char **argv)
         cmocka_unit_test(the_json_is_well_formed),
         cmocka_unit_test(points_of_sweeps_and_runs_have_one_key),
     };
-    return check_main(argc, argv, "results_many", tests);
+    return check_main(argc, argv, "many", tests);
 }

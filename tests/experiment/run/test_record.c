@@ -113,5 +113,5 @@ static const struct CMUnitTest tests[] = {
 
 int main(int argc, char **argv)
 {
-    return check_main(argc, argv, "results_record", tests);
+    return check_main(argc, argv, "record", tests);
 }

@@ -335,5 +335,5 @@ static const struct CMUnitTest tests[] = {
 
 int main(int argc, char **argv)
 {
-    return check_main(argc, argv, "results_report", tests);
+    return check_main(argc, argv, "report", tests);
 }

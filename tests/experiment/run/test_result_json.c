@@ -212,5 +212,5 @@ static const struct CMUnitTest tests[] = {
 
 int main(int argc, char **argv)
 {
-    return check_main(argc, argv, "results_result_json", tests);
+    return check_main(argc, argv, "result_json", tests);
 }

@@ -190,5 +190,5 @@ static const struct CMUnitTest tests[] = {
 
 int main(int argc, char **argv)
 {
-    return check_main(argc, argv, "results_trace_file", tests);
+    return check_main(argc, argv, "trace_file", tests);
 }

@@ -176,5 +176,5 @@ int main(int argc, char **argv)
         cmocka_unit_test(a_filter_must_select_both_runs_of_a_pair),
     };
 
-    return check_main(argc, argv, "results_compare", tests);
+    return check_main(argc, argv, "compare", tests);
 }

@@ -166,5 +166,5 @@ int main(int argc, char **argv)
         cmocka_unit_test(nothing_to_compare_and_nothing_that_varies),
     };
 
-    return check_main(argc, argv, "results_factorial", tests);
+    return check_main(argc, argv, "factorial", tests);
 }

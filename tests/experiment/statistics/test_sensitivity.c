@@ -129,5 +129,5 @@ int main(int argc, char **argv)
         cmocka_unit_test(what_does_not_vary_has_no_indices),
     };
 
-    return check_main(argc, argv, "results_sensitivity", tests);
+    return check_main(argc, argv, "sensitivity", tests);
 }

@@ -250,5 +250,5 @@ int main(int argc, char **argv)
         cmocka_unit_test(intervals_cover_as_often_as_they_say),
     };
 
-    return check_main(argc, argv, "results_statistics", tests);
+    return check_main(argc, argv, "statistics", tests);
 }

@@ -213,5 +213,5 @@ int main(int argc, char **argv)
         cmocka_unit_test(stopping_keeps_the_coverage),
     };
 
-    return check_main(argc, argv, "results_stopping", tests);
+    return check_main(argc, argv, "stopping", tests);
 }

@@ -119,5 +119,5 @@ int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {cmocka_unit_test(damaged)};
 
-    return check_main(argc, argv, "results_postmortem_damage", tests);
+    return check_main(argc, argv, "postmortem_damage", tests);
 }

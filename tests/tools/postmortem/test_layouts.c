@@ -365,5 +365,5 @@ int main(int argc, char **argv)
         cmocka_unit_test(names_of_rolled_logs),
     };
 
-    return check_main(argc, argv, "results_postmortem_layouts", tests);
+    return check_main(argc, argv, "postmortem_layouts", tests);
 }

@@ -633,5 +633,5 @@ int main(int argc, char **argv)
         cmocka_unit_test(damaged_logs),
     };
 
-    return check_main(argc, argv, "results_postmortem", tests);
+    return check_main(argc, argv, "postmortem", tests);
 }

@@ -179,5 +179,5 @@ int main(int argc, char **argv)
                                               cmocka_unit_test(times_of_all_layouts),
                                               cmocka_unit_test(details_are_read)};
 
-    return check_main(argc, argv, "results_postmortem_signs", tests);
+    return check_main(argc, argv, "postmortem_signs", tests);
 }

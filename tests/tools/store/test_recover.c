@@ -311,5 +311,5 @@ int main(int argc, char **argv)
         cmocka_unit_test(dump_shows_every_record),
     };
 
-    return check_main(argc, argv, "results_store_recover", tests);
+    return check_main(argc, argv, "store_recover", tests);
 }

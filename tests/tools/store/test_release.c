@@ -99,5 +99,5 @@ int main(int argc, char **argv)
         cmocka_unit_test(recordings_are_replayed),
     };
 
-    return check_main(argc, argv, "results_log_release", tests);
+    return check_main(argc, argv, "log_release", tests);
 }

@@ -637,5 +637,5 @@ int main(int argc, char **argv)
         cmocka_unit_test(intact_files_are_read_once),
     };
 
-    return check_main(argc, argv, "results_store_verify", tests);
+    return check_main(argc, argv, "store_verify", tests);
 }

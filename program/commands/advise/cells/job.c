@@ -21,25 +21,6 @@
 
 // --- loading -------------------------------------------------------------------------------------
 
-void advise_config_overrides(const struct config *config, const char *path,
-                             struct hazard_overrides *overrides)
-{
-    struct util_text quoted = {0};
-    if (config->n_overlays == 0) {
-        util_yaml_scalar(&quoted, path);
-    } else {
-        struct util_json json;
-        util_json_init(&json, &quoted);
-        util_json_array(&json);
-        for (uint32_t i = 0; i <= config->n_overlays; i++) {
-            util_json_string(&json, i == 0 ? path : config->overlays[i - 1]);
-        }
-        util_json_end_array(&json);
-    }
-    hazard_overrides_add(overrides, "config-file=%s", util_text_string(&quoted));
-    util_text_release(&quoted);
-}
-
 // `original` is the job's scenario as written, or zeroed if that is invalid on its own.
 static void find_base(struct advise_job *job, const struct scenario *original)
 {
@@ -58,7 +39,7 @@ static void find_base(struct advise_job *job, const struct scenario *original)
                        "The advice is for Flink, so these runs do not use the profile hardened.");
     }
     if (job->input.config != NULL) {
-        advise_config_overrides(config, job->input.config_path, &job->base);
+        hazard_overrides_add_config(config, job->input.config_path, &job->base);
     }
     if (scenario_flink_recovers_nothing(stated)) {
         (void)snprintf(job->note, sizeof(job->note), "Flink %.10s has no batch job recovery.",
@@ -110,7 +91,7 @@ static void load_original(const struct advise_job *job, struct scenario *origina
     if (job->input.config == NULL) {
         return;
     }
-    advise_config_overrides(job->input.config, job->input.config_path, &sets);
+    hazard_overrides_add_config(job->input.config, job->input.config_path, &sets);
     if (scenario_or_exit(scenario_load_with(original, job->input.path, job->input.overrides,
                                             sets.sets, sets.n_sets)) != SCENARIO_OK) {
         scenario_release(original);

@@ -114,11 +114,6 @@ struct advise_job {
     struct experiment_cache *cache; // of their runs; may be NULL
 };
 
-// Appends the overrides that put a configuration into a scenario, with the profile of its Flink
-// version and the preset of its platform. `path` is as advise_input's config_path.
-void advise_config_overrides(const struct config *config, const char *path,
-                             struct hazard_overrides *overrides);
-
 // Loads the job, or only makes the context if there is none. It must be released in any case.
 enum advise_status advise_job_open(struct advise_job *job, const struct advise_input *input);
 // Whether the input has an axis with this path.

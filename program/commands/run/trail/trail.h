@@ -37,7 +37,7 @@ struct trail_event {
     uint64_t number; // from 1
     struct sim_event event;
     const char *kind; // of model_event_name
-    uint64_t cause;   // number of the event that scheduled it, or RESULTS_CAUSE_...
+    uint64_t cause;   // number of the event that scheduled it, or TRAIL_CAUSE_...
     struct model_subject subject;
     uint64_t layers[TRAIL_LAYERS]; // after it; of the window's events only
 };

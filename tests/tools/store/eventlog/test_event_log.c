@@ -316,5 +316,5 @@ int main(int argc, char **argv)
         cmocka_unit_test(logs_of_real_jobs),
     };
 
-    return check_main(argc, argv, "results_import_event_log", tests);
+    return check_main(argc, argv, "import_event_log", tests);
 }
