@@ -4,8 +4,8 @@
 Each method takes pairs in the order of their crash times.
 
 recoup         The program's, as in validation/statistics.md.
-               tests/commands/sweep/intervals.py gives the
-               same ends, but searches for them, which is too slow for this many samples.
+               tests/commands/sweep/intervals.py gives the same ends, but searches for them,
+               which is too slow for this many samples.
 unstratified   The program's for runs that are not stratified.
 paired         Fieller's, with Student's n - 1 degrees of freedom and no regard to strata.
 collapsed-N    Fieller's, with the variance within groups of N neighbours (collapsed strata).

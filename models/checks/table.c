@@ -108,7 +108,7 @@ static const struct model_invariant_coverage coverages[] = {
     {"R11", "No simulated JobManager writes an unknown type.", NULL,
      "tests/recovery/log/test_reader.c", "hardened_unknown_type"},
     {"L2", "A scenario states the limit in expect.outage, and R5 bounds the waits.", NULL,
-     "tests/docs/test_invariants.py", "test_a_long_outage_fails_its_expectation"},
+     "tests/checks/docs/test_invariants.py", "test_a_long_outage_fails_its_expectation"},
     {"L3", "A simulated JobManager crashes only when a fault is injected.", NULL,
      "tests/models/checks/test_across_runs.c", "L3_crashes_without_progress_leave_nothing_behind"},
 };

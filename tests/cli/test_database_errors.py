@@ -27,9 +27,9 @@ class Errors(Case):
 
     def dump(self):
         with contextlib.closing(sqlite3.connect(self.path)) as connection:
-            # Trials have transactions of their own, and merge always creates the views again.
+            # Cells have transactions of their own, and merge always creates the views again.
             return sorted(line for line in connection.iterdump()
-                          if not line.startswith('INSERT INTO "trial"'))
+                          if not line.startswith('INSERT INTO "cell'))
 
     def start(self, words, **options):
         return subprocess.Popen([RECOUP, *map(str, words)], cwd=self.folder, text=True,

@@ -106,7 +106,8 @@ class Stored(unittest.TestCase):
                 ROW_NUMBER.fullmatch(column) or NOT_MERGED.fullmatch(f'{table}.{column}'))]
             if table == 'finding' and 'rule' in columns:  # a migration fills the missing ones in
                 query(released, 'DELETE FROM finding WHERE rule IS NULL AND hazard IS NOT NULL')
-            if columns:
+            # A new file lacks the tables that only earlier releases filled, unless they had rows.
+            if columns and read_rows(released, table, columns):
                 lost = read_rows(released, table, columns) - read_rows(database, table, columns)
                 self.assertEqual(list(lost)[:1], [], f'{database.name}: {table}: {columns}')
 

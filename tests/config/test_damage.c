@@ -7,7 +7,7 @@
 #include "tests/loader/support.h"
 #include "tests/loader/support_mutant.h"
 
-#define KEPT TESTS_FOLDER "config/kept/"
+#define KEPT RECOUP_SOURCE_DIR "/tests/config/kept/"
 #define ROUNDS 300u
 
 static void look_at_all(const struct config_file *file)

@@ -5,7 +5,7 @@
 #include "config/config.h"
 #include "tests/loader/support.h"
 
-#define KEPT TESTS_FOLDER "config/kept/"
+#define KEPT RECOUP_SOURCE_DIR "/tests/config/kept/"
 
 static const char *const wrappers[] = {"config.yaml",     "flink-conf.yaml", "-D",
                                        "FlinkDeployment", "ConfigMap",       "FLINK_PROPERTIES",

@@ -454,7 +454,8 @@ static void a_read_only_folder_is_named(void **state)
     assert_refused(strcat(folder, "/x.db"), "cannot be opened: Permission denied");
 }
 
-// Every column of every table and view, one a call.
+// Every column of every table and view, one a call. Tables that only earlier releases filled are
+// left out, because a new file lacks them.
 static const char *column_of_schema(const char *path, int i, char answer[512])
 {
     char sql[512];
@@ -463,6 +464,7 @@ static const char *column_of_schema(const char *path, int i, char answer[512])
                    "SELECT m.type || ' ' || m.name || '.' || c.name || ' ' || c.type || ' ' ||"
                    " c.\"notnull\" || ' ' || c.pk FROM sqlite_master AS m"
                    " JOIN pragma_table_xinfo(m.name) AS c WHERE m.type IN ('table', 'view')"
+                   " AND m.name NOT IN ('harm_test', 'known_issue', 'trial')"
                    " ORDER BY m.name, c.name LIMIT 1 OFFSET %d",
                    i);
     return ask(path, sql, answer);

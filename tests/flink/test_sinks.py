@@ -8,7 +8,7 @@ import unittest
 from typing import Any
 
 sys.path[:0] = [str(pathlib.Path(__file__).resolve().parents[1] / folder)
-                for folder in ('advisor', 'records')]
+                for folder in ('commands/advise', 'records')]
 
 from records import CASES, recorded  # noqa: E402
 from support import RECOVERY, Case  # noqa: E402

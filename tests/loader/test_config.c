@@ -333,7 +333,7 @@ static void WorkersGoByTheirOwnKeys(void **state)
     struct scenario s;
     (void)state;
     support_load_more(&s, "profile: flink-1.20\n"
-                          "config-file: ../../flink/hazards/kept/compose-workers.yaml\n");
+                          "config-file: ../../hazards/kept/compose-workers.yaml\n");
     assert_i64(s.config.timeouts.registration_initial_timeout_ns, 20 * SECOND);
     assert_i64(s.config.timeouts.worker_registration_timeout_ns, 300 * SECOND); // not the master's
     assert_true(s.config.worker_policy.recovery_enabled);
@@ -398,21 +398,23 @@ static void AWholeFileHasFlinksDefaults(void **state)
 {
     struct scenario s;
     (void)state;
-    support_load_more(&s, "profile: flink-1.20\nconfig-file: ../config/kept/team-settings.yaml\n");
+    support_load_more(&s,
+                      "profile: flink-1.20\nconfig-file: ../../config/kept/team-settings.yaml\n");
     assert_int_equal(s.config.ha.kind, MODEL_HA_ZOOKEEPER);
     scenario_release(&s);
     support_load_more(&s, "profile: flink-1.20\n"
-                          "config-file: ../config/kept/two-deployments.yaml#hourly\n"
+                          "config-file: ../../config/kept/two-deployments.yaml#hourly\n"
                           "config: {execution.batch.job-recovery.enabled: true}\n");
     assert_int_equal(s.config.ha.kind, MODEL_HA_FIXED);
     assert_false(s.config.options.recovery_enabled);
     assert_true(mentions(&s, "is not set, so the application restarts from the beginning after "
                              "each JobManager failure"));
     scenario_release(&s);
-    support_refused_more("profile: flink-1.20\n"
-                         "config-file: ../config/kept/two-deployments.yaml\n",
-                         "the file has 2 configurations: hourly (line 2), nightly (line 11); "
-                         "select one with '#', as in '../config/kept/two-deployments.yaml#hourly'");
+    support_refused_more(
+        "profile: flink-1.20\n"
+        "config-file: ../../config/kept/two-deployments.yaml\n",
+        "the file has 2 configurations: hourly (line 2), nightly (line 11); "
+        "select one with '#', as in '../../config/kept/two-deployments.yaml#hourly'");
     support_load_more(&s, "profile: flink-1.20\nconfig: {heartbeat.timeout: 20 s}\n");
     assert_int_equal(s.config.ha.kind, MODEL_HA_KUBERNETES);
     scenario_release(&s);

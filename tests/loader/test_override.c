@@ -195,9 +195,9 @@ static void AConfigurationIsReplacedWhole(void **state)
         "recoup.worker.retention: by-job}\n"
         "job: {stages: [{name: s, parallelism: 4, duration: 5 s}]}\n"
         "cluster: {workers: 2, slots: 2}\n";
-    static const char *const sets[] = {
-        "config.heartbeat.interval=7 s",
-        "config-file=" TESTS_FOLDER "config/kept/flink-conf.yaml"};
+    static const char *const sets[] = {"config.heartbeat.interval=7 s",
+                                       "config-file=" RECOUP_SOURCE_DIR
+                                       "/tests/config/kept/flink-conf.yaml"};
     struct scenario s;
     (void)state;
     support_load(&s, text, sets, 2);

@@ -295,8 +295,6 @@ int grid_read_scenario(const struct grid *grid, const struct grid_point *point,
 static void summarize_point(struct grid_point *point)
 {
     point->outcomes = stats_summarize_outcomes(point->runs, point->n_runs);
-    // The reports of a database count wrong output only in the runs that finish.
-    point->outcomes.left_rows = 0;
     for (enum grid_metric m = 0; m < GRID_METRICS; m++) {
         point->all[m] = grid_summarize(point, m, 0);
     }

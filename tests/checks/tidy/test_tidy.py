@@ -56,7 +56,7 @@ class Tidy(unittest.TestCase):
         self.finds('scripts/x', '#!/bin/sh\necho\n', 'scripts/x:2:', 'GPL-3.0-or-later')
 
     def test_banned_calls_name_the_replacement(self):
-        self.finds('program/results/a.c', LICENCE + 'int x = rand ();\n',
+        self.finds('program/database/a.c', LICENCE + 'int x = rand ();\n',
                    'results/a.c:2: calls rand()',
                    'sim_random')
         self.finds('tests/a.c', LICENCE + 'void f(void)\n{\n    sleep(1);\n}\n', 'calls sleep()')
@@ -66,7 +66,7 @@ class Tidy(unittest.TestCase):
     def test_only_a_migration_knows_versions(self):
         for test in 'baseline->version < 5', 'survey->selection == 2', 'survey_predates_status(s)':
             text = LICENCE + f'int x = {test};\n'
-            self.finds('program/results/a.c', text, 'a.c:2: asks for the version of a format')
+            self.finds('program/database/a.c', text, 'a.c:2: asks for the version of a format')
             self.assertNotIn('version', tidy({'program/database/migrate.c': text})[1])
 
     def test_arrows(self):
@@ -75,15 +75,15 @@ class Tidy(unittest.TestCase):
         self.finds('program/util/a.c', LICENCE + '#include "cli/job.h"\n', 'a.c:2: includes')
 
     def test_unknown_module(self):
-        for folder in 'tools', 'program', 'program/tools', 'program/sim', 'util', 'scenarios':
+        for folder in 'tools', 'program', 'program/results', 'program/sim', 'util', 'loader':
             self.finds(folder + '/a.c', LICENCE, 'a.c:1: %s/ is not in a known module' % folder)
 
     def test_rooms(self):
-        self.finds('program/charts/web/a.c', LICENCE + '#include "experiment/run/run.h"\n',
+        self.finds('program/experiment/pool/a.c', LICENCE + '#include "experiment/run/run.h"\n',
                    'charts/web/a.c:2: includes', 'only include from results/web')
         self.finds('models/worker/a.c', LICENCE + '#include "models/checks/table.h"\n' + POISON,
                    'models/worker/a.c:2: includes')
-        self.finds('program/results/new/a.c', LICENCE,
+        self.finds('program/experiment/new/a.c', LICENCE,
                    'results/new/a.c:1: results/new/ is a new room')
         self.assertEqual(tidy({'program/experiment/run/a.c': LICENCE + '#include "util/json.h"\n'}),
                          (0, ''))
