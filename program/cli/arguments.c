@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "cli/command.h"
-#include "loader/loader.h"
+#include "loader/units.h"
 #include "util/allocate.h"
 #include "util/nearest.h"
 

@@ -7,7 +7,6 @@
 #include "cli/lint_config.h"
 #include "cli/output.h"
 #include "hazards/catalogue.h"
-#include "loader/loader.h"
 #include "loader/redact.h"
 #include "util/allocate.h"
 #include "util/shell.h"

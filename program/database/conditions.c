@@ -6,7 +6,7 @@
 #include "database/parts.h"
 #include "database/plan.h"
 #include "database/query.h"
-#include "loader/loader.h"
+#include "loader/units.h"
 #include "util/label.h"
 #include "util/shell.h"
 

@@ -8,7 +8,7 @@
 
 #include "hazards/bugs.h"
 #include "hazards/check.h"
-#include "loader/loader.h"
+#include "loader/options.h"
 #include "models/invariants.h"
 #include "util/allocate.h"
 #include "util/array.h"

@@ -5,8 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "loader/loader.h"
+#include "loader/options.h"
 #include "loader/storage_profiles.h"
+#include "loader/units.h"
 #include "sim/assert.h"
 
 _Static_assert(SCENARIO_VALUE_TEXT >= SCENARIO_UNITS_TEXT, "room for a duration");

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "hazards/check.h"
-#include "loader/loader.h"
+#include "loader/options.h"
 #include "util/names.h"
 #include "util/shown.h"
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "hazards/check.h"
-#include "loader/loader.h"
+#include "loader/options.h"
 
 // The values of restart-strategy.type with which Flink reads `key`; NULL for other options.
 static const char *strategy_names(const char *key)

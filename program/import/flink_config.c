@@ -9,9 +9,10 @@
 #include "import/flink_setup.h"
 #include "import/read.h"
 #include "loader/flink_keys.h"
-#include "loader/loader.h"
+#include "loader/options.h"
 #include "loader/run_once.h"
 #include "loader/storage_profiles.h"
+#include "loader/units.h"
 #include "models/config.h"
 #include "util/allocate.h"
 

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "import/read.h"
-#include "loader/loader.h"
+#include "loader/vocabulary.h"
 #include "util/allocate.h"
 #include "util/input/limits.h"
 #include "util/input/table.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the files of the loader share; nothing outside scenarios/ (and its tests) includes this.
+// What the files of the loader share. No other module includes this.
 //
 // The way of a scenario: read (tree.c: text to nodes) -> normalise and merge `base` and
 // `config-file` (merge.c) -> --set and --fault (override.c) -> bind to the option table (bind*.c),
@@ -17,6 +17,8 @@
 #include "loader/flink_keys.h"
 #include "loader/options.h"
 #include "loader/scenario.h"
+#include "loader/units.h"
+#include "loader/vocabulary.h"
 #include "models/config.h"
 #include "util/decode.h"
 #include "util/input/limits.h"
@@ -29,7 +31,6 @@
 #define SCENARIO_MAP_KEYS_MAX 1024u    // duplicates are found by comparing all pairs
 #define SCENARIO_NAME_BYTES_MAX 63u
 #define SCENARIO_SLIP_LETTERS_MAX 2u // by which a misspelled key or word differs
-#define SCENARIO_REPLICAS_KEY "kubernetes.jobmanager.replicas"
 
 // --- text and nodes ------------------------------------------------------------------------------
 
@@ -211,15 +212,6 @@ struct scenario_place scenario_file_place(const struct scenario_file *file);  //
 // What a scenario calls the thing that Flink calls a JobManager, TaskManager or task slot; any
 // other text as it is.
 const char *scenario_word_of_flink(const char *text);
-// Collects known names, then finds the nearest to `name`: at most a third of its letters differ.
-struct scenario_nearest {
-    const char *written;
-    const char *name; // the same, in our words
-    const char *best;
-    uint32_t distance;
-};
-void scenario_nearest_init(struct scenario_nearest *nearest, const char *name);
-void scenario_nearest_offer(struct scenario_nearest *nearest, const char *known);
 // "; did you mean 'x'?" or "".
 const char *scenario_nearest_text(struct scenario_loader *loader,
                                   const struct scenario_nearest *nearest);
@@ -228,7 +220,6 @@ const char *scenario_nearest_text(struct scenario_loader *loader,
 void scenario_unknown_key(struct scenario_loader *loader, const struct scenario_node *child,
                           const struct scenario_nearest *nearest, const char *known,
                           const char *path);
-bool scenario_name_is_legal(const char *name);
 
 // --- files and nodes (file.c, tree.c) ------------------------------------------------------------
 
@@ -315,13 +306,6 @@ bool scenario_change_apply(struct scenario_loader *loader, const struct scenario
                            struct scenario_node *value);
 // Whether a path is well-formed and may be set; false after an error.
 bool scenario_change_check(struct scenario_loader *loader, const struct scenario_change *change);
-// Whether the first segment of a path is a key of the scenario, such as "cluster".
-bool scenario_path_starts_with_key(const char *path);
-// The key in `config` that a path names, with or without "config."; NULL for a key of the scenario.
-// For example, cluster.io-pool.size is an option of Flink, and cluster.workers is not.
-const char *scenario_path_option(const char *path);
-// Whether a path names a secret option. Names of one's own (a stage "tokenize") are no secrets.
-bool scenario_path_is_secret(const char *path);
 
 // A scenario that has been read, to be changed and bound any number of times.
 struct scenario_source {
@@ -344,48 +328,6 @@ const struct scenario_node *scenario_set_parse(struct scenario_loader *loader, c
 #define SCENARIO_PROFILE_MISSING "'profile' is missing" // in the message of that error
 // As scenario_load. `source` and what it points to must outlive `scenario`.
 int scenario_load_source(struct scenario *scenario, const struct scenario_source *source);
-
-// --- units (units.c) -----------------------------------------------------------------------------
-
-enum scenario_units {
-    SCENARIO_UNITS_OK,
-    SCENARIO_UNITS_NO_NUMBER,
-    SCENARIO_UNITS_NO_UNIT,
-    SCENARIO_UNITS_UNKNOWN_UNIT,
-    SCENARIO_UNITS_NOT_WHOLE,   // not a whole number of ns, bytes or 1e-9
-    SCENARIO_UNITS_TOO_LARGE,
-    SCENARIO_UNITS_NEGATIVE,
-};
-enum scenario_units scenario_units_duration(const char *text, int64_t *ns);
-enum scenario_units scenario_units_size(const char *text, int64_t *bytes);
-enum scenario_units scenario_units_rate(const char *text, int64_t *bytes);
-enum scenario_units scenario_units_price(const char *text, int64_t *nanousd);
-enum scenario_units scenario_units_decimal(const char *text, int64_t *nano);
-enum scenario_units scenario_units_share(const char *text, int64_t *nano);
-enum scenario_units scenario_units_integer(const char *text, int64_t *value);
-enum scenario_units scenario_units_flink_duration(const char *text, int64_t *ns);
-enum scenario_units scenario_units_flink_size(const char *text, int64_t *bytes);
-
-// A value of a metric, in any unit that a screen prints for that quantity.
-enum scenario_units scenario_units_quantity(const char *text, enum model_quantity quantity,
-                                            int64_t *value);
-// What a message says it expected: "a duration such as '5 min'".
-const char *scenario_units_example(enum model_quantity quantity);
-// Gets the nano-USD per ns, byte or piece of a unit such as "usd/h", "usd/gb" or "usd/1000".
-bool scenario_units_price_per(const char *unit, enum model_quantity quantity, double *nanousd);
-
-// A duration or a size as it was measured, rounded to a whole ns or byte.
-enum scenario_units scenario_units_measured(const char *text, bool size, int64_t *value);
-bool scenario_units_name(const char *name, bool size);  // "ms", "MiB"
-bool scenario_units_flink_refuses(const char *text);    // a size in MiB, megabytes and the like
-
-#define SCENARIO_UNITS_TEXT 40
-void scenario_units_duration_text(int64_t ns, char text[SCENARIO_UNITS_TEXT]);   // "3 min"
-// Exact, too, but for what was measured: "2.0015 s", not "2001500 us".
-void scenario_units_measured_text(int64_t ns, char text[SCENARIO_UNITS_TEXT]);
-void scenario_units_size_text(int64_t bytes, char text[SCENARIO_UNITS_TEXT]);    // "64 mb"
-void scenario_units_decimal_text(int64_t nano, char text[SCENARIO_UNITS_TEXT]);  // "0.4"
-void scenario_units_share_text(int64_t nano, char text[SCENARIO_UNITS_TEXT]);    // "50%"
 
 // --- laws (laws.c, trace.c) ----------------------------------------------------------------------
 
@@ -479,7 +421,6 @@ const char *scenario_scalar_text(struct scenario_loader *loader, const struct sc
 bool scenario_scalar_read(const struct scenario_option *row, const char *text, int64_t *value);
 void scenario_type_error(struct scenario_loader *loader, const struct scenario_node *node,
                          enum scenario_type type, bool flink, enum scenario_units why);
-int scenario_choice_index(const char *choices, const char *text, bool fold_case);  // -1: none
 const char *scenario_choice_text(struct scenario_loader *loader, const char *choices,
                                  int64_t index);
 // Adds a resolved value, but not to the canonical text, which keys baselines and stored runs.
@@ -563,8 +504,6 @@ const struct scenario_node *scenario_config_node(const struct scenario_node *con
                                                  const char *key);
 // Lists a key that changes recovery but is not modelled, and warns.
 void scenario_not_modelled(struct scenario_loader *loader, const struct scenario_node *node);
-// Why no file may hold this code point, or NULL if one may.
-const char *scenario_character_fault(uint32_t code, bool before_newline);
 // The policies behind the n-th choice of `profile`: every version of Flink has the same.
 enum recoup_profile scenario_profile_policies(int profile);
 // Selects the profile and the preset for the version and platform of the config-file.
@@ -578,13 +517,6 @@ bool scenario_follow_jobmanager(struct scenario_loader *loader, const struct sce
 struct scenario_option scenario_policy_row(struct scenario_loader *loader,
                                            const struct recoup_policy_info *info);
 
-// The worker model's policies (H35 to H37), for lists.
-struct scenario_worker_policy_text {
-    const char *key, *values, *flink, *hardened, *hazards, *doc;
-};
-uint32_t scenario_worker_policies_count(void);
-struct scenario_worker_policy_text scenario_worker_policy_text(uint32_t index);
-
 // --- tables --------------------------------------------------------------------------------------
 
 struct scenario_preset_row {
@@ -596,9 +528,6 @@ struct scenario_preset_row {
 };
 uint32_t scenario_preset_rows_count(void);
 const struct scenario_preset_row *scenario_preset_rows_at(uint32_t index);
-// The two first are enum recoup_profile; a version of Flink differs from 1.20 by its keys alone.
-#define SCENARIO_PROFILES "flink-1.20|hardened|flink-2.0|flink-2.1|flink-2.2|flink-2.3"
-#define SCENARIO_PRESETS "kubernetes|kubernetes-standby|yarn-zookeeper|standalone-zookeeper"
 
 // Loads with a test's wish: the allocation `fail_at` (from 1) fails; 0: none. `allocations` (may be
 // NULL) receives how many there were. `text` NULL: read the file.

@@ -125,4 +125,19 @@ int scenario_list_profiles(FILE *out, enum scenario_format format);
 int scenario_list_faults(FILE *out, enum scenario_format format);
 int scenario_list_metrics(FILE *out, enum scenario_format format);
 
+// The two first are enum recoup_profile; a version of Flink differs from 1.20 by its keys alone.
+#define SCENARIO_PROFILES "flink-1.20|hardened|flink-2.0|flink-2.1|flink-2.2|flink-2.3"
+#define SCENARIO_PRESETS "kubernetes|kubernetes-standby|yarn-zookeeper|standalone-zookeeper"
+#define SCENARIO_REPLICAS_KEY "kubernetes.jobmanager.replicas"
+
+// The position of `text` among choices that are separated by '|', or -1.
+int scenario_choice_index(const char *choices, const char *text, bool fold_case);
+
+// The worker model's policies (H35 to H37), for lists.
+struct scenario_worker_policy_text {
+    const char *key, *values, *flink, *hardened, *hazards, *doc;
+};
+uint32_t scenario_worker_policies_count(void);
+struct scenario_worker_policy_text scenario_worker_policy_text(uint32_t index);
+
 #endif

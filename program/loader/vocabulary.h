@@ -30,4 +30,26 @@ const char *scenario_option_short_name(const char *path);
 // screen prints lost-work as "Lost work" and SQL has it as lost_work.
 bool scenario_name_matches(const char *written, const char *name);
 
+// Collects known names, then finds the nearest to `name`: at most a third of its letters differ.
+struct scenario_nearest {
+    const char *written;
+    const char *name; // the same, in our words
+    const char *best;
+    uint32_t distance;
+};
+void scenario_nearest_init(struct scenario_nearest *nearest, const char *name);
+void scenario_nearest_offer(struct scenario_nearest *nearest, const char *known);
+// Whether a text may name a scenario, a stage or a sweep.
+bool scenario_name_is_legal(const char *name);
+
+// Whether the first segment of a path is a key of the scenario, such as "cluster".
+bool scenario_path_starts_with_key(const char *path);
+// The key in `config` that a path names, with or without "config."; NULL for a key of the scenario.
+// For example, cluster.io-pool.size is an option of Flink, and cluster.workers is not.
+const char *scenario_path_option(const char *path);
+// Whether a path names a secret option. Names of one's own (a stage "tokenize") are no secrets.
+bool scenario_path_is_secret(const char *path);
+// Why no file may hold this code point, or NULL if one may.
+const char *scenario_character_fault(uint32_t code, bool before_newline);
+
 #endif

@@ -12,7 +12,7 @@
 #include "cli/lint_files.h"
 #include "cli/output.h"
 #include "import/import.h"
-#include "loader/loader.h"
+#include "loader/units.h"
 #include "sim/time_units.h"
 #include "util/allocate.h"
 

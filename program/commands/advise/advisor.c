@@ -6,7 +6,7 @@
 
 #include "cli/output.h"
 #include "commands/advise/default_sweep.h"
-#include "loader/loader.h"
+#include "loader/options.h"
 #include "loader/redact.h"
 #include "util/shell.h"
 

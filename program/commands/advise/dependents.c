@@ -9,8 +9,8 @@
 
 #include "hazards/check.h"
 #include "loader/flink_keys.h"
-#include "loader/loader.h"
 #include "loader/redact.h"
+#include "loader/units.h"
 #include "util/allocate.h"
 #include "util/array.h"
 #include "util/names.h"

@@ -8,7 +8,8 @@
 
 #include "commands/check/trend.h"
 #include "database/source_digest.h"
-#include "loader/loader.h"
+#include "loader/units.h"
+#include "loader/vocabulary.h"
 #include "models/version.h"
 #include "sim/assert.h"
 #include "util/decode.h"

@@ -15,7 +15,7 @@
 #include "commands/check/paired.h"
 #include "commands/check/unsimulated.h"
 #include "commands/run/trail/event_words.h"
-#include "loader/loader.h"
+#include "loader/units.h"
 #include "util/allocate.h"
 #include "util/input/input.h"
 #include "util/replace_file.h"

@@ -7,7 +7,7 @@
 
 #include "commands/check/check.h"
 #include "experiment/run/cut_off.h"
-#include "loader/loader.h"
+#include "loader/units.h"
 #include "util/allocate.h"
 #include "util/shell.h"
 #include "util/table.h"

@@ -8,7 +8,8 @@
 
 #include "database/identity.h"
 #include "loader/flink_keys.h"
-#include "loader/loader.h"
+#include "loader/options.h"
+#include "loader/vocabulary.h"
 #include "util/allocate.h"
 #include "util/names.h"
 #include "util/shown.h"

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 #include "commands/check/check.h"
-#include "loader/loader.h"
+#include "loader/units.h"
 #include "models/version.h"
 #include "sim/assert.h"
 #include "util/allocate.h"

@@ -9,7 +9,7 @@
 
 #include "database/identity.h"
 #include "loader/flink_keys.h"
-#include "loader/loader.h"
+#include "loader/options.h"
 #include "loader/redact.h"
 #include "util/array.h"
 #include "util/input/input.h"

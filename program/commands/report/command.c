@@ -12,7 +12,7 @@
 #include "commands/recommend/stale.h"
 #include "commands/report/overview.h"
 #include "database/parts.h"
-#include "loader/loader.h"
+#include "loader/options.h"
 #include "util/names.h"
 #include "util/nearest.h"
 #include "util/output_file.h"

@@ -10,7 +10,7 @@
 #include "database/grid/parts.h"
 #include "hazards/timeouts.h"
 #include "loader/flink_keys.h"
-#include "loader/loader.h"
+#include "loader/units.h"
 #include "sim/assert.h"
 #include "util/allocate.h"
 #include "util/hash_table.h"

@@ -12,7 +12,7 @@
 #include "database/definition.h"
 #include "database/grid/parts.h"
 #include "database/parts.h"
-#include "loader/loader.h"
+#include "loader/options.h"
 #include "sim/assert.h"
 #include "util/allocate.h"
 #include "util/names.h"

@@ -7,7 +7,7 @@
 #include "experiment/run/history.h"
 #include "experiment/run/loss_causes.h"
 #include "experiment/run/report_parts.h"
-#include "loader/loader.h"
+#include "loader/units.h"
 #include "util/json.h"
 #include "util/shell.h"
 #include "util/units.h"

@@ -5,7 +5,7 @@
 #ifndef RECOUP_EXPERIMENT_RUN_HISTORY_H
 #define RECOUP_EXPERIMENT_RUN_HISTORY_H
 
-#include "loader/loader.h"
+#include "loader/scenario.h"
 #include "models/config.h"
 #include "util/text.h"
 

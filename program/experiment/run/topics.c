@@ -7,8 +7,9 @@
 
 #include "experiment/run/loss_causes.h"
 #include "hazards/print.h"
-#include "loader/loader.h"
+#include "loader/flink_keys.h"
 #include "loader/metrics.h"
+#include "loader/options.h"
 #include "models/invariants.h"
 
 static void define(struct util_page *page, const char *name, const char *kind,

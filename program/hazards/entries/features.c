@@ -3,7 +3,7 @@
 // Features of Flink and of its connectors with which a recovered job fails or hangs. None of them
 // is simulated.
 #include "hazards/check.h"
-#include "loader/loader.h"
+#include "loader/units.h"
 
 // --- PRECOMMIT-COMPACT ---------------------------------------------------------------------------
 

@@ -7,7 +7,8 @@
 
 #include "hazards/check.h"
 #include "loader/flink_memory.h"
-#include "loader/loader.h"
+#include "loader/options.h"
+#include "loader/units.h"
 
 #define KEY_WORKER_SLOTS "taskmanager.numberOfTaskSlots"
 

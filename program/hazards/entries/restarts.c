@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "hazards/check.h"
-#include "loader/loader.h"
+#include "loader/units.h"
 
 #define KEY_FIXED_ATTEMPTS "restart-strategy.fixed-delay.attempts"
 #define KEY_RATE_FAILURES "restart-strategy.failure-rate.max-failures-per-interval"

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "hazards/check.h"
-#include "loader/loader.h"
 
 #define KEY_JVM_OPTIONS "env.java.opts.jobmanager"
 #define KEY_DEFAULT_JVM_OPTIONS "env.java.default-opts.jobmanager"

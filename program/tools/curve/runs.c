@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "experiment/statistics/compare.h"
-#include "loader/loader.h"
+#include "loader/units.h"
 #include "sim/time_units.h"
 #include "util/allocate.h"
 

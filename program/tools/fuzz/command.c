@@ -7,8 +7,9 @@
 
 #include "cli/many.h"
 #include "cli/output.h"
-#include "loader/loader.h"
+#include "loader/options.h"
 #include "loader/redact.h"
+#include "loader/units.h"
 #include "tools/fuzz/fuzz.h"
 
 #define NS_PER_S INT64_C(1000000000)

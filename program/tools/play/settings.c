@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "loader/failure.h"
-#include "loader/loader.h"
 #include "loader/options.h"
+#include "loader/units.h"
 #include "models/run.h"
 #include "sim/arena.h"
 #include "sim/assert.h"

@@ -73,6 +73,7 @@ class Tidy(unittest.TestCase):
         self.finds('sim/a.c', LICENCE + '#include "models/run.h"\n', 'sim/a.c:2: includes')
         self.finds('recovery/a.c', '#include "sim/queue.h"\n', 'recovery/a.c:1: includes')
         self.finds('program/util/a.c', LICENCE + '#include "cli/job.h"\n', 'a.c:2: includes')
+        self.finds('program/cli/a.c', LICENCE + '#include "loader/loader.h"\n', 'is private')
 
     def test_unknown_module(self):
         for folder in 'tools', 'program', 'program/results', 'program/sim', 'util', 'loader':
@@ -80,11 +81,11 @@ class Tidy(unittest.TestCase):
 
     def test_rooms(self):
         self.finds('program/experiment/pool/a.c', LICENCE + '#include "experiment/run/run.h"\n',
-                   'charts/web/a.c:2: includes', 'only include from results/web')
+                   'experiment/pool/a.c:2: includes', 'only include from experiment/pool')
         self.finds('models/worker/a.c', LICENCE + '#include "models/checks/table.h"\n' + POISON,
                    'models/worker/a.c:2: includes')
         self.finds('program/experiment/new/a.c', LICENCE,
-                   'results/new/a.c:1: results/new/ is a new room')
+                   'experiment/new/a.c:1: experiment/new/ is a new room')
         self.assertEqual(tidy({'program/experiment/run/a.c': LICENCE + '#include "util/json.h"\n'}),
                          (0, ''))
 

@@ -36,6 +36,7 @@ ARROWS.update({
     'util': {'util', 'sim'},
 })
 PROGRAM = set(LAYERS)  # the modules in program/
+PRIVATE_HEADERS = {'loader/loader.h'}
 
 ANSWER = {'commands/recommend', 'commands/recommend/stored', 'commands/recommend/choice',
           'commands/recommend/text'}
@@ -286,6 +287,9 @@ def check_arrows(tidy, name, text):
         if target not in allowed:
             tidy.report(name, source.line_of(text, match.start(1)), 'includes "%s"; %s/ may only '
                         'include from %s' % (match.group(1), module, ', '.join(sorted(allowed))))
+        elif match.group(1) in PRIVATE_HEADERS and target != module:
+            tidy.report(name, source.line_of(text, match.start(1)), 'includes "%s", which is '
+                        'private to %s/' % (match.group(1), target))
 
 
 def check_rooms(tidy, name, text):

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "loader/loader.h"
+#include "loader/units.h"
 
 #define RATE_MAX 1e6
 #define PERIOD_DAYS_MAX 36500.0

@@ -5,8 +5,10 @@
 #include <string.h>
 
 #include "commands/recommend/choice/ranking.h"
-#include "loader/loader.h"
+#include "loader/flink_keys.h"
 #include "loader/redact.h"
+#include "loader/units.h"
+#include "loader/vocabulary.h"
 #include "util/names.h"
 
 // The rows of a shard have few seeds in common, and only those are compared.

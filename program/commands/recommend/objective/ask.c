@@ -10,7 +10,8 @@
 #include <string.h>
 
 #include "commands/recommend/objective/recommend.h"
-#include "loader/loader.h"
+#include "loader/units.h"
+#include "loader/vocabulary.h"
 
 #define WORDS_MAX 16u
 

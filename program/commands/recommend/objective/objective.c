@@ -11,7 +11,7 @@
 #include "database/grid/review.h"
 #include "experiment/run/loss_causes.h"
 #include "experiment/statistics/warnings.h"
-#include "loader/loader.h"
+#include "loader/options.h"
 #include "util/shown.h"
 #include "util/units.h"
 
