@@ -5,7 +5,8 @@
     commands.py PROGRAM PREVIOUS [--subtasks 700 7000] [--only COMMAND]...
 
 The programs take turns, with one process. The rows `python` run PROGRAM through this checkout's
-Python module, including the interpreter's start. Prints a Markdown table.
+Python module, including the interpreter's start. Prints a Markdown table, and another one for
+the sweeps of two bundled examples.
 """
 import argparse
 import os
@@ -50,6 +51,7 @@ COMMANDS = {
 CALLS = {'python run': "run('job.yaml')",
          'python advise': "advise('job.yaml', j=1)",
          'python sweep': "sweep('job.yaml', 'python.db', jobs=1)"}
+EXAMPLES = 'orders-grid.yaml', 'daily.yaml'
 
 
 def measure_cpu_s(command: list[str], folder: pathlib.Path, program: str) -> float:
@@ -65,6 +67,20 @@ def measure_cpu_s(command: list[str], folder: pathlib.Path, program: str) -> flo
     return float(usage.ru_utime + usage.ru_stime)
 
 
+def compare(words: list[str], programs: list[str], folders: list[pathlib.Path]) -> str:
+    new_s, previous_s = (measure_cpu_s([program, *words], folder, program)
+                         for program, folder in zip(programs, folders, strict=True))
+    return f'{new_s:.2f} ({new_s / previous_s:.2f})'
+
+
+def measure_examples(programs: list[str]) -> dict[str, str]:
+    with tempfile.TemporaryDirectory() as root:
+        folders = [pathlib.Path(root, side) for side in ('new', 'previous')]
+        for program, folder in zip(programs, folders, strict=True):
+            subprocess.run([program, 'examples', folder], stdout=subprocess.DEVNULL, check=True)
+        return {name: compare(['sweep', name, '-j', '1'], programs, folders) for name in EXAMPLES}
+
+
 def measure_job(text: str, programs: list[str], names: list[str]) -> dict[str, str]:
     cells = {}
     with tempfile.TemporaryDirectory() as root:
@@ -77,10 +93,8 @@ def measure_job(text: str, programs: list[str], names: list[str]) -> dict[str, s
             if name in CALLS:
                 call = [sys.executable, '-c', f'import recoup; recoup.{CALLS[name]}']
                 cells[name] = f'{measure_cpu_s(call, folders[0], programs[0]):.2f}'
-                continue
-            new_s, previous_s = (measure_cpu_s([program, *COMMANDS[name].split()], folder, program)
-                                 for program, folder in zip(programs, folders, strict=True))
-            cells[name] = f'{new_s:.2f} ({new_s / previous_s:.2f})'
+            else:
+                cells[name] = compare(COMMANDS[name].split(), programs, folders)
     return cells
 
 
@@ -102,6 +116,10 @@ def main() -> None:
     print('|---|' + '--:|' * len(columns))
     for name in names:
         print(f'| `{name}` |', ' | '.join(cells[name] for cells in columns.values()), '|')
+    if 'sweep' in names:
+        print('\n| Example | `sweep` |\n|---|--:|')
+        for name, cell in measure_examples(programs).items():
+            print(f'| `{name}` | {cell} |')
 
 
 if __name__ == '__main__':
