@@ -53,6 +53,25 @@ static void connect_dots(const struct panel *p)
     free(x);
 }
 
+// The caller frees the text.
+static char *describe_mean(const struct crash_plot *plot, uint32_t series, double at_ns,
+                           const struct run_spread *bin)
+{
+    struct util_text text = {0};
+    char words[2][UTIL_UNITS_SIZE];
+
+    util_text_format(&text, "%s: mean of %s for failures near %s", plot->names[series],
+                     util_quantity(words[0], plot->quantity, bin->mean),
+                     util_quantity(words[1], MODEL_QUANTITY_DURATION, at_ns));
+    if (isfinite(bin->low_95)) {
+        util_text_format(&text, " (95%% CI %s to %s)",
+                         util_quantity(words[0], plot->quantity, grid_shown_low(bin)),
+                         util_quantity(words[1], plot->quantity, bin->high_95));
+    }
+    (void)util_text_string(&text);
+    return text.data;
+}
+
 // Draws the means of a series over equal stretches of time, with their intervals.
 static void draw_means(const struct panel *p, uint32_t series)
 {
@@ -90,8 +109,11 @@ static void draw_means(const struct panel *p, uint32_t series)
                              util_scale_place(&p->y, grid_shown_low(&bin)),
                              util_scale_place(&p->y, bin.high_95));
         }
+        char *title = describe_mean(plot, series, sum_ns / found, &bin);
+
         drawing_marker(p->drawing, series, drawing_class(class, series, "mark"), x[n], y[n], 8,
-                       NULL);
+                       title);
+        free(title);
         n++;
     }
     drawing_path(p->drawing, drawing_class(class, series, "line"), x, y, n);

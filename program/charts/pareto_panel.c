@@ -12,7 +12,7 @@
 #define EXCLUDED_MARKERS_MAX 1000u // with more points, all reasons for exclusion look the same
 #define MARKER_REACH 11.0          // between the centres of two markers that touch
 #define RING_REACH 16.0
-#define COVERED_MAX 8u // further points in one tooltip
+#define COVERED_MAX 2u // further points that one tooltip names
 
 struct plot {
     const struct pareto *chart;
@@ -75,16 +75,23 @@ static void draw_point(const struct plot *plot, uint32_t index, bool is_small)
     const uint32_t shape = kind == PARETO_EXCLUDED ? pareto_marker_of(chart, point->exclusion) : 0;
     const double size = kind == PARETO_EXCLUDED ? 11 : 8;
     struct util_text title = {0};
+    uint32_t n_covered = 0;
     describe_point(point, chart->loss, plot->io, &title);
     // Only the uppermost of coinciding markers can show its tooltip.
-    for (uint32_t i = 0, n = 0;
-         plot->n_shown <= MARKERS_MAX && i < chart->grid->n_points && n < COVERED_MAX; i++) {
-        if (i != index &&
-            hypot(plot->x[i] - plot->x[index], plot->y[i] - plot->y[index]) <= size / 2) {
-            util_text_add(&title, ". Also here: ");
-            describe_point(&chart->grid->points[i], chart->loss, plot->io, &title);
-            n++;
+    for (uint32_t i = 0; plot->n_shown <= MARKERS_MAX && i < chart->grid->n_points; i++) {
+        const struct grid_point *other = &chart->grid->points[i];
+
+        if (i == index ||
+            !(hypot(plot->x[i] - plot->x[index], plot->y[i] - plot->y[index]) <= size / 2)) {
+            continue;
         }
+        if (++n_covered <= COVERED_MAX) {
+            util_text_format(&title, "%s%s %s", n_covered == 1 ? ". Also here: " : "; ",
+                             other->short_name, other->label);
+        }
+    }
+    if (n_covered > COVERED_MAX) {
+        util_text_format(&title, "; and %u more", n_covered - COVERED_MAX);
     }
     drawing_marker(chart->drawing, shape, classes[kind], plot->x[index], plot->y[index],
                    is_small ? 4 : size, is_small ? NULL : util_text_string(&title));

@@ -185,11 +185,7 @@ const struct scenario_value *scenario_find_stage_value(const struct scenario *sc
 
 void scenario_release(struct scenario *scenario);  // accepts a zeroed scenario
 
-// A canonical value times `times` / `parts` (both more than 0), rounded to the nearest whole
-// nanosecond, byte or count: "3 min" by 1 / 2 is "90 s". False: it is no number, or stays the same.
-#define SCENARIO_VALUE_TEXT 48u
-bool scenario_value_scale(const char *value, uint32_t times, uint32_t parts,
-                          char text[SCENARIO_VALUE_TEXT]);
+#define SCENARIO_VALUE_TEXT 48u // room for any number with its unit
 
 // "file:line:column: message", with "severity: " before the message unless it is NULL (errors have
 // none), the source line and a caret, ready to print, into `buffer` (always terminated; returns the

@@ -121,7 +121,9 @@ void document_markup_block(const struct document_block *block, enum document_mar
     if (block->kind == DOCUMENT_NOTE) {
         add(w, "<b>", "**");
         add_escaped(w, block->label, strlen(block->label));
-        add(w, ":</b> ", ":** ");
+        // A label of one character is a mark that a table uses.
+        util_text_add(w->text, strlen(block->label) > 1 ? ":" : "");
+        add(w, "</b> ", "** ");
     }
     add_escaped(w, block->text, strlen(block->text));
     add(w, "</p>\n", "\n\n");

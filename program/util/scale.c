@@ -171,6 +171,10 @@ const char *util_quantity(char buffer[UTIL_UNITS_SIZE], enum model_quantity quan
     }
     if (quantity == MODEL_QUANTITY_SIZE) {
         (void)util_size(positive, whole);
+    } else if (quantity == MODEL_QUANTITY_SLOT_TIME && size > 0 &&
+               size < 1e-4 * (double)NS_PER_HOUR) { // hours would need an exponent
+        (void)snprintf(positive, sizeof(positive), size < 1e6 ? "<0.001 slot-s" : "%.3g slot-s",
+                       size / (double)NS_PER_S);
     } else if (quantity == MODEL_QUANTITY_SLOT_TIME) {
         double hours = size / (double)NS_PER_HOUR;
 

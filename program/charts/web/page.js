@@ -38,7 +38,8 @@
     button.className = "copy";
     button.textContent = "Copy";
     button.setAttribute("aria-live", "polite");
-    pre.parentNode.insertBefore(button, pre.nextSibling);
+    // Behind a long block, the button would be out of view.
+    pre.parentNode.insertBefore(button, pre);
 
     function tell(isCopied) { button.textContent = isCopied ? "Copied" : "Selected; press Ctrl+C"; }
     // Browsers offer navigator.clipboard only to secure pages.
@@ -52,6 +53,13 @@
     });
   }
 
+  // On a phone, a pair of values takes two lines, so that the table still has one row for each.
+  each("td.number", function(cell) {
+      if (cell.textContent.indexOf(" -> ") >= 0) {
+          cell.textContent = cell.textContent.replace(" -> ", " \u2192\u00a0");
+          cell.classList.add("pair");
+      }
+  });
   each("pre.paste", copyable);
   each("details", function (details) { details.addEventListener("toggle", fitAll); });
   window.addEventListener("resize", fitAll);

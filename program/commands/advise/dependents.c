@@ -37,8 +37,8 @@ static bool is_path_of(const char *path, const char *key)
 // Returns the first axis that sets an option, by itself or by its key `with`; or NULL.
 static const struct scenario_axis *find_axis(const struct scenario_sweep *sweep, const char *key)
 {
-    for (const struct scenario_axis *axis = sweep->axes; axis < sweep->axes + sweep->n_axes;
-         axis++) {
+    for (uint32_t a = 0; sweep != NULL && a < sweep->n_axes; a++) {
+        const struct scenario_axis *axis = &sweep->axes[a];
         bool sets_key = is_path_of(axis->path, key);
 
         for (uint32_t i = 0; i < axis->n_with; i++) {
@@ -63,7 +63,7 @@ static bool lists_durations(const struct scenario_axis *axis)
 
 bool advice_has_unlisted_timeout(const struct scenario_sweep *sweep)
 {
-    for (size_t i = 0; sweep != NULL && i < COUPLED_KEYS; i++) {
+    for (size_t i = 0; i < COUPLED_KEYS; i++) {
         const struct scenario_axis *axis = find_axis(sweep, coupled_keys[i]);
 
         if (axis != NULL && !lists_durations(axis)) {
@@ -132,6 +132,19 @@ static void add_option(const struct advice *advice, struct hazard_report *plan, 
     hazard_report_add(plan, &finding);
 }
 
+// Flink rejects a first backoff above the longest one, and a renew-deadline above the lease.
+static void add_required_options(const struct advice *advice, const char *key, int64_t ns,
+                                 struct hazard_report *plan)
+{
+    if (strcmp(key, KEY_INITIAL_BACKOFF) == 0 &&
+        value_with(advice, plan, KEY_MAX_BACKOFF).number < ns) {
+        add_option(advice, plan, KEY_MAX_BACKOFF, ns);
+    }
+    if (strcmp(key, KEY_LEASE) == 0 && value_with(advice, plan, KEY_RENEW_DEADLINE).number > ns) {
+        add_option(advice, plan, KEY_RENEW_DEADLINE, ns);
+    }
+}
+
 static void build_timeout_plan(const struct advice *advice, const char *key, int64_t ns,
                                struct hazard_report *plan)
 {
@@ -142,20 +155,15 @@ static void build_timeout_plan(const struct advice *advice, const char *key, int
         choice.timeouts = advice_tolerances_for_value(&planned, choice.timeouts, key, ns);
     }
     advice_build_plan(advice, &choice, plan);
-    // Flink rejects a first backoff above the longest one, and a renew-deadline above the lease.
-    if (is_backoff && value_with(advice, plan, KEY_MAX_BACKOFF).number < ns) {
-        add_option(advice, plan, KEY_MAX_BACKOFF, ns);
-    }
-    if (strcmp(key, KEY_LEASE) == 0 && value_with(advice, plan, KEY_RENEW_DEADLINE).number > ns) {
-        add_option(advice, plan, KEY_RENEW_DEADLINE, ns);
-    }
+    add_required_options(advice, key, ns, plan);
 }
 
 // --- the options that move -----------------------------------------------------------------------
 
 struct rows {
     const struct advice *advice;
-    const struct scenario_sweep *sweep;
+    const struct scenario_sweep *sweep; // may be NULL
+    const struct hazard_report *base;   // the plan from which the rows depart
     const char *key; // of the axis
     struct hazard_report *plans;
     uint32_t n_plans;
@@ -170,7 +178,14 @@ static bool is_same(struct scenario_flink_value a, struct scenario_flink_value b
 static bool can_move(const struct rows *rows, const char *key)
 {
     const struct advice *advice = rows->advice;
-    const struct scenario_flink_value planned = value_with(advice, &advice->proposed, key);
+    bool is_set = hazard_plan_option(rows->base, key) != NULL;
+    for (uint32_t i = 0; i < rows->n_plans; i++) {
+        is_set = is_set || hazard_plan_option(&rows->plans[i], key) != NULL;
+    }
+    if (!is_set) {
+        return false;
+    }
+    const struct scenario_flink_value planned = value_with(advice, rows->base, key);
     const struct scenario_flink_key *row = scenario_flink_keys_find(key);
     bool differs = false;
     for (uint32_t i = 0; i < rows->n_plans; i++) {
@@ -185,11 +200,7 @@ static void draft_moving_options(const struct rows *rows, struct scenario_sweep_
 {
     for (uint32_t k = 0; k < scenario_flink_keys_count(); k++) {
         const char *key = scenario_flink_keys_at(k)->option.key;
-        bool is_set = hazard_plan_option(&rows->advice->proposed, key) != NULL;
-        for (uint32_t i = 0; i < rows->n_plans; i++) {
-            is_set = is_set || hazard_plan_option(&rows->plans[i], key) != NULL;
-        }
-        if (!is_set || !can_move(rows, key)) {
+        if (!can_move(rows, key)) {
             continue;
         }
         struct scenario_sweep_draft *values = scenario_draft_axis(with, NULL, key, NULL);
@@ -251,7 +262,8 @@ void advice_draft_dependents(const struct advice *advice, const struct scenario_
                               value_with(advice, NULL, key).number};
     const size_t room = (size_t)axis->n_values + 2;
     int64_t *values = util_calloc(room, sizeof(*values));
-    struct rows rows = {advice, sweep, key, util_calloc(room, sizeof(*rows.plans)), 0};
+    struct rows rows = {
+        advice, sweep, &advice->proposed, key, util_calloc(room, sizeof(*rows.plans)), 0};
     struct scenario_sweep_draft with = {0};
     struct scenario_sweep_draft *item;
 
@@ -269,4 +281,48 @@ void advice_draft_dependents(const struct advice *advice, const struct scenario_
     }
     release_rows(&rows);
     free(values);
+}
+
+// --- one value -----------------------------------------------------------------------------------
+
+bool advice_links_timeout(const struct advice *advice, const struct hazard_report *plan,
+                          const char *key)
+{
+    bool is_coupled = false;
+
+    for (size_t i = 0; i < COUPLED_KEYS; i++) {
+        if (!is_same(value_with(advice, plan, coupled_keys[i]),
+                     value_with(advice, &advice->proposed, coupled_keys[i]))) {
+            return false;
+        }
+        is_coupled = is_coupled || strcmp(coupled_keys[i], key) == 0;
+    }
+    return is_coupled && plan->n_findings > 0 &&
+           !advice_timeouts_have_template(&advice->job.context);
+}
+
+void advice_list_dependents(const struct advice *advice, const struct hazard_report *plan,
+                            const char *key, int64_t ns, struct hazard_overrides *sets)
+{
+    struct hazard_report changed = {0};
+    struct rows rows = {advice, NULL, plan, key, &changed, 1};
+
+    if (advice_links_timeout(advice, plan, key)) {
+        rows.base = &advice->proposed;
+        build_timeout_plan(advice, key, ns, &changed);
+    } else {
+        for (uint32_t i = 0; i < plan->n_findings; i++) {
+            hazard_report_add(&changed, &plan->findings[i]);
+        }
+        add_required_options(advice, key, ns, &changed);
+    }
+    for (uint32_t k = 0; k < scenario_flink_keys_count(); k++) {
+        const char *other = scenario_flink_keys_at(k)->option.key;
+
+        if (can_move(&rows, other)) {
+            hazard_overrides_add(sets, "config.%s=%s", other,
+                                 value_with(advice, &changed, other).text);
+        }
+    }
+    hazard_report_release(&changed);
 }

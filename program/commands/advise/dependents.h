@@ -18,5 +18,12 @@ void advice_draft_dependents(const struct advice *advice, const struct scenario_
 // that the fixes would replace.
 bool advice_varies_restart_strategy(const struct hazard_context *context,
                                     const struct scenario_sweep *sweep);
+// Whether a plan has the proposed timeouts, so that the others follow this one as in a sweep.
+bool advice_links_timeout(const struct advice *advice, const struct hazard_report *plan,
+                          const char *key);
+// Appends the overrides of the options that follow if one option of a plan gets this value. Unless
+// the plan links that option, these are only those that Flink requires.
+void advice_list_dependents(const struct advice *advice, const struct hazard_report *plan,
+                            const char *key, int64_t ns, struct hazard_overrides *sets);
 
 #endif

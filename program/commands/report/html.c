@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The report as one page that opens offline and is complete without scripts. It is the sweep's
-// screen with a chart. Further charts and the details are collapsed.
+// The report as one page that opens offline and is complete without scripts. It has the answer
+// and the options, and then the sweep's tables with a chart. Further charts and the details are
+// collapsed.
 #include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
@@ -53,10 +54,18 @@ static void head(struct html *page)
     add(page, "</style>\n</head>\n");
 }
 
-static void fold(struct html *page, const char *id, const char *title, bool is_open)
+static void fold(struct html *page, const char *id, const char *title, const char *remark,
+                 bool is_open)
 {
-    util_text_format(page->text, "<details class=\"fold\" id=\"%s\"%s><summary>%s</summary>\n", id,
-                     is_open ? " open" : "", title);
+    util_text_format(page->text, "<details class=\"fold\" id=\"%s\"%s><summary>%s%s</summary>\n",
+                     id, is_open ? " open" : "", title, remark);
+}
+
+// Completes the title of a section that shows the runs of the sweep's rows.
+static const char *remark_on_rows(const struct html *page)
+{
+    return selection_departs_from_rows(&page->overview->selection) ? " (not the advised options)"
+                                                                   : "";
 }
 
 // --- details of the sweep ------------------------------------------------------------------------
@@ -100,7 +109,7 @@ static void about(struct html *page)
     const struct grid *grid = page->grid;
     char line[160];
 
-    fold(page, "about", "Inputs and build", false);
+    fold(page, "about", "Inputs and build", "", false);
     add(page, "<dl>\n");
     fact(page, "Description", grid->about);
     axis_facts(page);
@@ -194,6 +203,8 @@ static void screen(struct html *page)
 
     add(page, "<section id=\"answer\" aria-label=\"Answer\">\n");
     overview_blocks(overview, 0, overview->n_leading, false, DOCUMENT_HTML, page->text);
+    util_text_format(page->text, "</section>\n<section id=\"runs\">\n<h2>%s%s</h2>\n",
+                     page->grid->n_points > 1 ? "Compared settings" : "Runs", remark_on_rows(page));
     if (!figure(page, &(struct request){.figure = OVERVIEW_SETTINGS}, "") &&
         page->grid->n_points > 1 && overview->focus.has_alternatives) {
         ranking_chart(page);
@@ -201,7 +212,7 @@ static void screen(struct html *page)
     overview_blocks(overview, overview->n_leading, overview->screen.n_blocks, false, DOCUMENT_HTML,
                     page->text);
     add(page, "</section>\n");
-    fold(page, "details", "All rows and reasons", false);
+    fold(page, "details", "All rows and reasons", "", false);
     overview_blocks(overview, 0, overview->screen.n_blocks, true, DOCUMENT_HTML, page->text);
     add(page, "</details>\n");
 }
@@ -235,9 +246,12 @@ static void failovers(struct html *page)
 {
     struct request curve = {.figure = OVERVIEW_CURVE};
 
-    fold(page, "failovers", "Where work and time are lost", page->grid->n_points == 1);
+    fold(page, "failovers", "Where work and time are lost", remark_on_rows(page),
+         page->grid->n_points == 1);
     timeline(page);
-    (void)figure(page, &curve, "Each dot is a run with exactly one failover. Lines connect means.");
+    (void)figure(page, &curve,
+                 "Each dot is a run with exactly one failover. Lines connect means, and "
+                 "vertical bars show their 95% confidence intervals.");
     (void)figure(page, &(struct request){.figure = OVERVIEW_CAUSES}, "Lost work by cause.");
     (void)figure(page, &(struct request){.figure = OVERVIEW_OUTAGE},
                  "Time from the JobManager failure to the next deployment, by phase.");
@@ -254,7 +268,7 @@ static void comparisons(struct html *page)
     if (page->overview->chart.n_columns == 0) {
         return;
     }
-    fold(page, "comparisons", "More comparisons", false);
+    fold(page, "comparisons", "More comparisons", remark_on_rows(page), false);
     ranking_chart(page);
     figure_axes(focus, GRID_LOST_WORK, &axis, &other);
     if (other != GRID_NONE && focus->is_shown[axis] && focus->is_shown[other] &&

@@ -117,7 +117,6 @@ static void find_verdicts(struct overview *overview)
     }
 }
 
-// The chart follows the answer, its warnings and the choices.
 static void make_screen(struct overview *overview)
 {
     struct document *screen = &overview->screen;
@@ -125,16 +124,7 @@ static void make_screen(struct overview *overview)
 
     selection_describe_staleness(overview->grid, &stale);
     document_add(screen, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &stale);
-    overview->n_leading = screen->n_blocks;
-    if (!selection_opens_with_rows(&overview->selection)) {
-        overview->n_leading += overview->selection.advice.n_leading;
-    }
-    selection_document(&overview->selection, screen);
-    while (overview->n_leading < screen->n_blocks &&
-           (screen->blocks[overview->n_leading].kind == DOCUMENT_ANSWER ||
-            screen->blocks[overview->n_leading].kind == DOCUMENT_WARNING)) {
-        overview->n_leading++;
-    }
+    overview->n_leading = selection_report_document(&overview->selection, screen);
 }
 
 const char *overview_figure_name(enum overview_figure figure)

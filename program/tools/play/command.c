@@ -10,6 +10,7 @@
 #include "cli/overrides.h"
 #include "cli/shipped.h"
 #include "commands/advise/advisor.h"
+#include "commands/advise/sliders.h"
 #include "commands/advise/text/text.h"
 #include "tools/play/page.h"
 #include "util/input/input.h"
@@ -69,9 +70,9 @@ static int find_advice(struct cli_advisor *advisor, const struct scenario *scena
     struct advise_input input = cli_advisor_input(advisor);
 
     if (scenario->config.profile == RECOUP_PROFILE_HARDENED) {
-        return CLI_DONE;
-    }
-    if (advice_find_plan(advice, &input) == ADVISE_OK) {
+        input.keeps_profile = true;
+        (void)advise_job_open(&advice->job, &input); // the check below reads its status
+    } else if (advice_find_plan(advice, &input) == ADVISE_OK) {
         advice_hide_jvm_options(advice);
         (void)advice_add_summary(advice, screen);
     }
@@ -84,9 +85,7 @@ static int make_page(struct cli_advisor *advisor, const struct util_text *module
     const struct cli_arguments *arguments = advisor->shared.arguments;
     const struct cli_overrides *overrides = &advisor->shared.overrides;
     struct advice advice = {0};
-    struct play_setting settings[PLAY_SETTINGS_MAX];
-    struct play_page page = {
-        .settings = settings, .module = module->data, .module_size = module->size};
+    struct play_page page = {.module = module->data, .module_size = module->size};
     struct util_text command = {0};
     struct util_text sweep = {0};
     struct scenario scenario;
@@ -99,7 +98,7 @@ static int make_page(struct cli_advisor *advisor, const struct util_text *module
     }
     if (code == CLI_DONE) {
         page.plan = &advice.plan;
-        page.context = advice.job.context.scenario != NULL ? &advice.job.context : NULL;
+        page.context = &advice.job.context;
         // A page is given away: it tells of no folder of whoever made it.
         util_text_add(&command, "recoup ");
         cli_command_words(&command, arguments);
@@ -109,11 +108,10 @@ static int make_page(struct cli_advisor *advisor, const struct util_text *module
                                                                           : "");
         page.sweep_command = util_text_string(&sweep);
         page.scenario = &scenario;
-        page.n_settings = play_settings(&scenario, arguments->words[0], &overrides->scenario,
-                                        &advice.plan, settings);
+        advice_find_sliders(&advice, &page);
         play_write(&page, html);
     }
-    document_release(&page.screen);
+    results_play_release(&page);
     advice_release(&advice);
     scenario_release(&scenario);
     util_text_release(&command);

@@ -15,45 +15,29 @@
 #include "util/json.h"
 #include "util/markup.h"
 
-// The value that the overrides give a path; or NULL.
-static const char *find_value(const struct hazard_overrides *overrides, const char *path)
+static void put_slider(struct util_json *json, const struct results_play_slider *slider)
 {
-    const size_t size = strlen(path);
-
-    for (uint32_t i = overrides->n_sets; i-- > 0;) {
-        if (strncmp(overrides->sets[i], path, size) == 0 && overrides->sets[i][size] == '=') {
-            return overrides->sets[i] + size + 1;
-        }
-    }
-    return NULL;
-}
-
-static void put_settings(struct util_json *json, const struct play_page *page,
-                         const struct hazard_overrides *advice)
-{
-    util_json_put_array(json, "settings");
-    for (uint32_t i = 0; i < page->n_settings; i++) {
-        struct play_setting setting = page->settings[i];
-        const char *advised = find_value(advice, setting.path);
-
-        if (advised != NULL) {
-            play_add_advised(&setting, advised);
-        }
+    util_json_object(json);
+    util_json_put_string(json, "key", slider->key);
+    util_json_put_string(json, "name", slider->name);
+    util_json_put_bool(json, "isLinked", slider->is_linked);
+    util_json_put_u64(json, "current", slider->current);
+    util_json_put_u64(json, "advised", slider->advised);
+    util_json_put_array(json, "steps");
+    for (const struct results_play_step *step = slider->steps;
+         step < slider->steps + slider->n_steps; step++) {
         util_json_object(json);
-        util_json_put_string(json, "path", setting.path);
-        util_json_put_u64(json, "now", setting.now);
-        util_json_put_u64(json, "advised", setting.advised);
-        util_json_put_array(json, "steps");
-        for (uint32_t k = 0; k < setting.n_steps; k++) {
-            util_json_string(json, setting.steps[k]);
-        }
-        util_json_end_array(json);
+        util_json_put_string(json, "text", step->text);
+        util_json_put_strings(json, "dependents", step->dependents.sets, step->dependents.n_sets);
+        util_json_put_strings(json, "advisedDependents", step->advised_dependents.sets,
+                              step->advised_dependents.n_sets);
         util_json_end_object(json);
     }
     util_json_end_array(json);
+    util_json_end_object(json);
 }
 
-// The recommended options as overrides, a sentence for each fix, and the sliders that they move.
+// The recommended options as overrides, and a sentence for each fix.
 static void put_advice(struct util_json *json, const struct play_page *page)
 {
     const struct hazard_context context = hazard_context_of_scenario(page->scenario);
@@ -61,7 +45,7 @@ static void put_advice(struct util_json *json, const struct play_page *page)
     struct util_text reason = {0};
 
     util_json_put_array(json, "reasons");
-    for (uint32_t i = 0; page->plan != NULL && i < page->plan->n_findings; i++) {
+    for (uint32_t i = 0; i < page->plan->n_findings; i++) {
         const struct hazard_finding *finding = &page->plan->findings[i];
 
         hazard_overrides_add_fix(&overrides, &context, &finding->fix);
@@ -72,7 +56,6 @@ static void put_advice(struct util_json *json, const struct play_page *page)
     }
     util_json_end_array(json);
     util_json_put_strings(json, "advice", overrides.sets, overrides.n_sets);
-    put_settings(json, page, &overrides);
     hazard_overrides_release(&overrides);
     util_text_release(&reason);
 }
@@ -81,7 +64,7 @@ static void put_advice(struct util_json *json, const struct play_page *page)
 static void put_suppressed(struct util_json *json, const struct hazard_context *context)
 {
     util_json_put_array(json, "suppressed");
-    for (uint32_t i = 0; context != NULL && hazard_at(i) != NULL; i++) {
+    for (uint32_t i = 0; hazard_at(i) != NULL; i++) {
         if (hazard_is_suppressed(context, hazard_at(i))) {
             util_json_string(json, hazard_at(i)->name);
         }
@@ -130,6 +113,11 @@ static void put_data(const struct play_page *page, struct util_text *text)
     put_failures(&json, page->scenario);
     scenario_export(page->scenario, &json);
     put_advice(&json, page);
+    util_json_put_array(&json, "sliders");
+    for (uint32_t i = 0; i < page->n_sliders; i++) {
+        put_slider(&json, &page->sliders[i]);
+    }
+    util_json_end_array(&json);
     put_suppressed(&json, page->context);
     play_screen(page, &json);
     util_json_end_object(&json);
@@ -200,4 +188,16 @@ void play_write(const struct play_page *page, struct util_text *html)
         at = mark + 2;
     }
     util_text_release(&data);
+}
+
+void results_play_release(struct play_page *page)
+{
+    for (struct results_play_slider *slider = page->sliders;
+         slider < page->sliders + page->n_sliders; slider++) {
+        for (uint32_t i = 0; i < slider->n_steps; i++) {
+            hazard_overrides_release(&slider->steps[i].dependents);
+            hazard_overrides_release(&slider->steps[i].advised_dependents);
+        }
+    }
+    document_release(&page->screen);
 }

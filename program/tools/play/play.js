@@ -157,20 +157,23 @@ function stageBars(run) {
   return sorted.reverse(); // so that the long ones are drawn on top
 }
 
-// Draws a bar with as much of its label as fits.
-function drawBar(c, fill, label, left, right, top) {
-  if (right < GUTTER) return;
-  left = Math.max(left, GUTTER); // so that the label stays in view
-  c.fillStyle = colour(fill);
-  c.fillRect(left, top, Math.max(right - left - 1, 1), ROW - 1);
-  const room = right - left - 6;
-  let letters = [...label], text = label;
-  while (letters.length > 3 && c.measureText(text).width > room) {
-    letters = letters.slice(0, -1);
-    text = letters.join('') + '\u2026';
-  }
-  c.fillStyle = colour('--ink');
-  if (c.measureText(text).width <= room) c.fillText(text, left + 3, top + 11);
+// Draws a bar with as much of its label as fits before `limit`.
+function drawBar(c, fill, label, left, right, top, limit = right)
+{
+    if (right < GUTTER)
+        return;
+    left = Math.max(left, GUTTER); // so that the label stays in view
+    c.fillStyle = colour(fill);
+    c.fillRect(left, top, Math.max(right - left - 1, 1), ROW - 1);
+    const room = limit - left - 6;
+    let letters = [...label ], text = label;
+    while (letters.length > 3 && c.measureText(text).width > room) {
+        letters = letters.slice(0, -1);
+        text = letters.join('') + '\u2026';
+    }
+    c.fillStyle = colour('--ink');
+    if (c.measureText(text).width <= room)
+        c.fillText(text, left + 3, top + 11);
 }
 
 // A time with all its units, such as "1 h 20 min 5 s", so that neighbouring ticks differ.
@@ -268,8 +271,11 @@ function draw(canvas, run, shown, now, selection) {
   c.clip();
   drawMaster(c, run, view, now);
   for (const bar of run.bars.filter((bar) => bar.from <= now)) {
-    drawBar(c, '--h2', bar.name, view.x(bar.from), view.x(Math.min(bar.to, now)),
-            view.stages + bar.row * ROW);
+      // The name of a short stage continues behind its bar, as far as the row is free.
+      const next = run.bars.filter((b) => b !== bar && b.row === bar.row && b.to > bar.to);
+      drawBar(c, '--h2', bar.name, view.x(bar.from), view.x(Math.min(bar.to, now)),
+              view.stages + bar.row * ROW,
+              Math.min(view.width, ...next.map((b) => view.x(Math.max(b.from, bar.to)))));
   }
   drawSlots(c, run, view, now);
   drawLog(c, run, view, now);
@@ -310,10 +316,19 @@ function describe(canvas, run, shown, event) {
 const ask = makeWorker(), askSecond = makeWorker();
 // A scenario without faults would show nothing, so it opens with a crash halfway through the job.
 const FIRST_CRASH = data.calm ? 50 : null;
+const HINT = byId('moment').textContent;
 const SEED_MAX = 2n ** 63n - 1n;
-const initialState = () => ({isAdvised: true, steps: data.settings.map((s) => s.advised),
-  crash: FIRST_CRASH, failure: data.failure, seed: data.seed, now: Infinity, zoom: null});
-const state = {...initialState(), runs: {}, turn: 0, selection: null};
+// `moved` maps each slider that the user has moved to its step.
+const initialState = () => ({
+    isAdvised : true,
+    moved : new Map(),
+    crash : FIRST_CRASH,
+    failure : data.failure,
+    seed : data.seed,
+    zoom : null
+});
+const state =
+    {...initialState(), runs : {}, turn : 0, now : Infinity, isPlaying : false, selection : null};
 
 function crashSets() {
   if (state.crash === null) return [];
@@ -321,17 +336,33 @@ function crashSets() {
   return [set.replace('TIME', `${state.crash}%`)];
 }
 const pathOf = (set) => set.slice(0, set.indexOf('='));
-// The sliders decide their own options. The advice gives those that have no slider.
-function changes() {
-  const sets = new Map((state.isAdvised ? data.advice : []).map((set) => [pathOf(set), set]));
-  data.settings.forEach((s, i) => {
-    if (state.steps[i] !== (state.isAdvised ? s.advised : s.now)) {
-      sets.set(s.path, `${s.path}=${s.steps[state.steps[i]]}`);
-    }
-  });
-  return [...sets.values()];
+const valueOf = (set) => set.slice(set.indexOf('=') + 1);
+const startOf = (slider) => state.isAdvised ? slider.advised : slider.current;
+const setOf = ([ slider, step ]) => `config.${slider.key}=${slider.steps[step].text}`;
+// The options that follow the moved sliders, unless their own slider was moved.
+function dependents()
+{
+    const own = [...state.moved ].map(setOf).map(pathOf);
+    return [...state.moved ]
+        .map(([ slider, step ]) => slider.steps[step])
+        .flatMap((step) => state.isAdvised ? step.advisedDependents : step.dependents)
+        .filter((set) => !own.includes(pathOf(set)));
 }
-const isAdvice = () => state.isAdvised && data.settings.every((s, i) => state.steps[i] === s.advised);
+function changes() {
+    const sets =
+        [...(state.isAdvised ? data.advice : []), ...dependents(), ...[...state.moved].map(setOf) ];
+    return [...new Map(sets.map((set) => [pathOf(set), set])).values() ];
+}
+function move(slider, step)
+{
+    for (const other of data.sliders) {
+        if (other === slider || (state.isAdvised && slider.isLinked && other.isLinked))
+            state.moved.delete(other);
+    }
+    if (step !== startOf(slider))
+        state.moved.set(slider, step);
+}
+const isAdvice = () => state.isAdvised && state.moved.size === 0;
 const listItems = (id, texts) => byId(id).replaceChildren(
   ...texts.map((textContent) => Object.assign(document.createElement('li'), {textContent})));
 const findings = (run) => run.findings.filter((f) => !data.suppressed.includes(f.rule));
@@ -400,9 +431,9 @@ function numbers() {
       }
     }
   }
-  byId('fingerprints').textContent =
-    `Checksum of the run (its fingerprint in recoup run): ${today.result.fingerprint}` +
-    (changed === today ? '.' : `, and with the changes ${changed.result.fingerprint}.`);
+  // Tests compare them with those of `recoup run --format json`.
+  byId('numbers').dataset.fingerprints =
+      `${today.result.fingerprint} ${changed.result.fingerprint}`;
 }
 
 function outcome(job) {
@@ -419,11 +450,15 @@ function say(id, text) {
   byId(id).hidden = text === '';
 }
 
+function titleChanges(text)
+{
+    byId('changed-title').textContent = byId('outcome').textContent = `With the changes: ${text}`;
+}
+
 function verdict() {
   const a = outcome(state.runs.today.result.job), b = outcome(state.runs.changed.result.job);
   byId('today-title').textContent = `Current settings: ${a}`;
-  byId('changed-title').textContent = changes().length ? `With the changes: ${b}`
-    : 'With the changes: none selected';
+  titleChanges(changes().length ? b : 'none selected');
   const cause = (label, run) => run.diagnosis ? [`${label}${run.diagnosis.trim()}`] : [];
   const {today, changed} = state.runs;
   say('cause', [...cause('', today), ...(changed.diagnosis === today.diagnosis ? []
@@ -458,15 +493,16 @@ function copyable(text, label) {
   const pre = element('pre', text, {tabIndex: 0});
   const button = element('button', label, {type: 'button'});
   copyOnClick(button, pre);
-  return [pre, button];
+  return [ button, pre ];
 }
 
 // The first line has the headings, and `alignments` has l or r for each column.
 function table(text, alignments) {
   const rows = text.trimEnd().split('\n').map((line, i) => {
     const row = element('tr');
-    row.append(...line.split('\t').map((cell, column) => element(i === 0 ? 'th' : 'td',
-      cell, {className: alignments[column] === 'r' ? 'number' : ''})));
+    row.append(...line.split('\t').map(
+        (cell, column) => element(i === 0 ? 'th' : 'td', cell.replace(' -> ', ' \u2192\u00a0'),
+                                  {className : alignments[column] === 'r' ? 'number' : ''})));
     return row;
   });
   const box = element('table');
@@ -490,11 +526,14 @@ function offer() {
       'type at many times.', {className: 'aside'});
     return data.screen.length ? [source, ...data.screen.flatMap(block)] : [];
   }
-  const varied = data.settings.flatMap((s, i) =>
-    state.steps[i] === (state.isAdvised ? s.advised : s.now) ? []
-      : ['--vary', shell(`${s.path}=${s.steps[state.steps[i]]}`)]);
+  const varied = [...state.moved ]
+                     .filter(([ slider, step ]) => step !== slider.advised)
+                     .flatMap((moved) => ['--vary', shell(setOf(moved))]);
   if (varied.length === 0) {
-    return data.advice.length ? [element('p', 'Apply the recommended fixes to get their options.')] : [];
+      return data.advice.length
+                 ? [ element('p', 'This run lacks the recommended fixes. Apply them to ' +
+                                      'get their options.') ]
+                 : [];
   }
   return [element('p', 'These values are not the advice, and one failure cannot show that they ' +
     'are safe. This command checks them under all failure types, and prints the options to paste:'),
@@ -511,39 +550,44 @@ function take() {
 }
 
 async function seeds(turn) {
-  const list = state.runs.today.seeds, many = list.length, found = {today: [], changed: []};
-  const single = byId('verdict').textContent;
-  const count = (test) => (name) => `${found[name].filter(test).length} of ${found[name].length}`;
-  const failed = count((job) => job.outcome === 'failed' || job.outcome === 'hung');
-  const wrong = count((job) => job.wrong_output);
-  const rows = [['Failed or hung', failed], ['Wrong output', wrong]].map(([title, text], i) => {
-    const row = byId('numbers').tBodies[0].insertRow(i);
-    row.append(element('th', title, {scope: 'row'}));
-    return {text, today: row.insertCell(), changed: row.insertCell()};
-  });
-  const faults = state.crash === null ? "the scenario's faults" : 'the selected failure';
-  const causes = (name) => {
-    const rules = new Set(found[name].filter((job) => job.rule).map((job) => job.rule));
-    return rules.size ? ` (${[...rules].join(', ')})` : '';
-  };
-  const mean = (name, key, format) => {
-    const values = found[name].map((job) => job[key]).filter((value) => value !== null);
-    return values.length ? format(Math.trunc(values.reduce((a, b) => a + b) / values.length)) : '-';
-  };
-  const means = (name) => `effective delay ${mean(name, 'effective_delay_ns', duration)}, ` +
-    `lost work ${mean(name, 'lost_work_ns', slots)}`;
-  for (let seed = 1; seed <= many && turn === state.turn; seed++) {
-    for (const [name, own] of [['today', []], ['changed', changes()]]) {
-      const run = await askSecond(setsOf(own, list[seed - 1]), false);
-      if (turn !== state.turn || run.errors) return;
-      found[name].push({...run.result.job, rule: (run.result.job.cause || {}).name});
-    }
-    for (const row of rows) for (const name in found) row[name].textContent = row.text(name);
-    byId('seeds').textContent = `${seed} of ${many} runs are done. They have different random ` +
-      `seeds, but all use ${faults}. recoup advise spreads failures ` +
-      'over the whole job. The first two rows count these runs; the other rows describe the run ' +
-      `shown. Means per run: ${means('today')}.` +
-      (changes().length ? ` With the changes: ${means('changed')}.` : '');
+    const list = state.runs.today.seeds, many = list.length, found = {today : [], changed : []};
+    const count = (test) => (name) => `${found[name].filter(test).length} of ${found[name].length}`;
+    const failed = count((job) => job.outcome === 'failed' || job.outcome === 'hung');
+    const wrong = count((job) => job.wrong_output);
+    const rows =
+        [ [ 'Failed or hung', failed ], [ 'Wrong output', wrong ] ].map(([ title, text ], i) => {
+            const row = byId('numbers').tBodies[0].insertRow(i);
+            row.append(element('th', title, {scope : 'row'}));
+            return {text, today : row.insertCell(), changed : row.insertCell()};
+        });
+    const faults = state.crash === null ? "the scenario's faults" : 'the selected failure';
+    const causes = (name) => {
+        const rules = new Set(found[name].filter((job) => job.rule).map((job) => job.rule));
+        return rules.size ? ` (${[...rules].join(', ')})` : '';
+    };
+    const mean = (name, key, format) => {
+        const values = found[name].map((job) => job[key]).filter((value) => value !== null);
+        return values.length ? format(Math.trunc(values.reduce((a, b) => a + b) / values.length))
+                             : '-';
+    };
+    const means = (name) => `effective delay ${mean(name, 'effective_delay_ns', duration)}, ` +
+                            `lost work ${mean(name, 'lost_work_ns', slots)}`;
+    for (let seed = 1; seed <= many && turn === state.turn; seed++) {
+        for (const [name, own] of [[ 'today', [] ], [ 'changed', changes() ]]) {
+            const run = await askSecond(setsOf(own, list[seed - 1]), false);
+            if (turn !== state.turn || run.errors)
+                return;
+            found[name].push({...run.result.job, rule : (run.result.job.cause || {}).name});
+        }
+        for (const row of rows)
+            for (const name in found)
+                row[name].textContent = row.text(name);
+        byId('seeds').textContent =
+            `${seed} of ${many} runs are done. They have different random ` +
+            `seeds, but all use ${faults}. recoup advise spreads failures ` +
+            'over the whole job. The first two rows count these runs; the other rows describe the run ' +
+            `shown. Means per run: ${means('today')}.` +
+            (changes().length ? ` With the changes: ${means('changed')}.` : '');
   }
   if (turn !== state.turn) return;
   // The run shown can miss a gain that only some seeds have.
@@ -554,7 +598,7 @@ async function seeds(turn) {
   const comparison = ` With the changes, ${bad('changed')}. The mean ` +
     `effective delay is ${delay('today')}; with the changes, ${delay('changed')}.`;
   byId('verdict').textContent =
-    `With ${faults}, ${bad('today')}.${changes().length ? comparison : ''} ${single}`;
+      `With ${faults}, ${bad('today')}.${changes().length ? comparison : ''}`;
 }
 
 // Removes everything that described the previous settings.
@@ -563,7 +607,7 @@ function showNoResult() {
   byId('verdict').textContent = 'There is no result. Change a setting, or press Reset.';
   byId('today-title').textContent =
     `Current settings: ${today ? outcome(today.result.job) : 'no result'}`;
-  byId('changed-title').textContent = 'With the changes: no result';
+  titleChanges('no result');
   say('cause', '');
   listItems('findings', []);
   paint();
@@ -580,6 +624,7 @@ function showError(text) {
 async function simulate() {
   const turn = ++state.turn;
   showControls();
+  rewind();
   if (!/^\d+$/.test(state.seed) || BigInt(state.seed) > SEED_MAX) {
     state.runs = {};
     showError(`The random seed must be a whole number from 0 to ${SEED_MAX}.`);
@@ -588,6 +633,7 @@ async function simulate() {
   const [today, changed = today] = await Promise.all([ask(setsOf([]), true),
     changes().length ? askSecond(setsOf(changes()), true) : undefined]);
   if (turn !== state.turn) return;
+  rewind(); // the user may have stepped through the old runs meanwhile
   const errors = today.errors || changed.errors;
   state.runs = today.errors ? {} : errors ? {today} : {today, changed};
   for (const run of Object.values(state.runs)) run.bars = stageBars(run);
@@ -603,18 +649,41 @@ async function simulate() {
   seeds(turn);
 }
 
+// The step that is nearest to a duration such as "75 s".
+function nearestStep(slider, text)
+{
+    const units = {ms : 1e-3, s : 1, min : 60, h : 3600, d : 86400};
+    const seconds = (words) =>
+        parseFloat(words) * (units[words.replace(/[\d. ]/g, '')] || units.ms);
+    const distances = slider.steps.map((step) => Math.abs(seconds(step.text) - seconds(text)));
+    return distances.indexOf(Math.min(...distances));
+}
+
+function showSlider(slider, following)
+{
+    const input = slider.input, followed = following.get(`config.${slider.key}`);
+    const step =
+        followed ? nearestStep(slider, followed) : state.moved.get(slider) ?? startOf(slider);
+    const text = followed ? `${followed} (follows)`
+                          : slider.steps[step].text + (step === slider.current   ? ' (current)'
+                                                       : step === slider.advised ? ' (recommended)'
+                                                                                 : '');
+    input.value = step;
+    input.setAttribute('aria-valuetext', text);
+    input.parentNode.querySelector('output').textContent = text;
+    input.parentNode.classList.toggle('moved', Boolean(followed) || step !== slider.current);
+}
+
 function showControls() {
-  byId('advised').checked = isAdvice();
-  byId('advised').indeterminate = state.isAdvised && !isAdvice();
-  document.querySelectorAll('input[data-setting]').forEach((slider) => {
-    const setting = data.settings[slider.dataset.setting], step = state.steps[slider.dataset.setting];
-    const text = setting.steps[step] +
-      (step === setting.now ? ' (current)' : step === setting.advised ? ' (recommended)' : '');
-    slider.value = step;
-    slider.setAttribute('aria-valuetext', text);
-    slider.parentNode.querySelector('output').textContent = text;
-    slider.parentNode.classList.toggle('moved', step !== setting.now);
-  });
+    const following = new Map(dependents().map((set) => [pathOf(set), valueOf(set)]));
+    byId('advised').checked = isAdvice();
+    byId('advised').indeterminate = state.isAdvised && !isAdvice();
+    for (const slider of data.sliders)
+        showSlider(slider, following);
+    const list =
+        [...following ].map(([ path, value ]) => `${path.replace(/^config\./, '')}: ${value}`);
+    say('dependents',
+        list.length ? `These options follow, so that they fit together: ${list.join(', ')}.` : '');
 }
 
 function control(label, make) {
@@ -641,18 +710,18 @@ function controls() {
   listItems('reasons', data.reasons);
   byId('advised').onchange = () => {
     state.isAdvised = byId('advised').checked;
-    state.steps = data.settings.map((s) => state.isAdvised ? s.advised : s.now);
+    state.moved.clear();
     simulate();
   };
-  data.settings.forEach((setting, i) => {
-    const [input] = control(setting.path.replace(/^config\./, ''),
-                            () => range(0, setting.steps.length - 1, setting.now));
-    input.dataset.setting = i;
-    input.oninput = () => {
-      state.steps[i] = Number(input.value);
-      simulate();
-    };
-  });
+  for (const slider of data.sliders) {
+      const [input] = control(slider.name, () => range(0, slider.steps.length - 1, slider.current));
+      slider.input = input;
+      input.dataset.key = input.labels[0].title = slider.key;
+      input.oninput = () => {
+          move(slider, Number(input.value));
+          simulate();
+      };
+  }
   const [moment, said] = control('Failure time', () => range(0, 100, 50));
   moment.id = 'crash';
   moment.parentNode.querySelector('label').htmlFor = 'crash';
@@ -708,28 +777,46 @@ function step(by) {
   paint();
 }
 
-function moving() {
-  let playing = 0;
-  const button = byId('play');
-  const frame = (began, from) => (time) => {
-    if (!playing) return;
-    state.now = from + (time - began) / 12000 * end();
-    paint();
-    const list = state.runs.changed ? decisions(state.runs.changed).filter((d) => d.at <= state.now) : [];
-    if (list.length) byId('moment').textContent = `${duration(list[list.length - 1].at)}: ` +
-      list[list.length - 1].text;
-    if (state.now < end()) requestAnimationFrame(frame(began, from));
-    else { playing = 0; button.textContent = 'Play'; }
-  };
-  button.onclick = () => {
-    playing = 1 - playing;
-    button.textContent = playing ? 'Pause' : 'Play';
-    if (playing) requestAnimationFrame((time) =>
-      frame(time, state.now >= end() ? 0 : state.now)(time));
-  };
-  byId('next').onclick = () => step(1);
-  byId('back').onclick = () => step(-1);
-  byId('whole').onclick = () => zoomTo(0, end());
+function setPlaying(isPlaying)
+{
+    state.isPlaying = isPlaying;
+    byId('play').textContent = isPlaying ? 'Pause' : 'Play';
+}
+
+// Shows the whole of new runs, without the caption of the old ones.
+function rewind()
+{
+    setPlaying(false);
+    state.now = Infinity;
+    byId('moment').textContent = HINT;
+}
+
+function moving()
+{
+    const frame = (began, from) => (time) => {
+        if (!state.isPlaying)
+            return;
+        state.now = from + (time - began) / 12000 * end();
+        paint();
+        const list = state.runs.changed
+                         ? decisions(state.runs.changed).filter((d) => d.at <= state.now)
+                         : [];
+        if (list.length)
+            byId('moment').textContent =
+                `${duration(list[list.length - 1].at)}: ` + list[list.length - 1].text;
+        if (state.now < end())
+            requestAnimationFrame(frame(began, from));
+        else
+            setPlaying(false);
+    };
+    byId('play').onclick = () => {
+        setPlaying(!state.isPlaying);
+        if (state.isPlaying)
+            requestAnimationFrame((time) => frame(time, state.now >= end() ? 0 : state.now)(time));
+    };
+    byId('next').onclick = () => step(1);
+    byId('back').onclick = () => step(-1);
+    byId('whole').onclick = () => zoomTo(0, end());
 }
 
 function navigable(name) {
@@ -738,6 +825,11 @@ function navigable(name) {
   const keys = {ArrowRight: () => step(1), ArrowLeft: () => step(-1), w: () => zoomBy(.5, middle()),
     s: () => zoomBy(2, middle()), a: () => pan(-.25), d: () => pan(.25)};
   let drag = null;
+  const tell = (e) => {
+      const text = state.runs[name] && describe(canvas, state.runs[name], shown(), e);
+      if (text)
+          byId('moment').textContent = text;
+  };
   canvas.onkeydown = (e) => {
     if (!keys[e.key] || e.ctrlKey || e.metaKey || e.altKey) return;
     e.preventDefault();
@@ -756,6 +848,7 @@ function navigable(name) {
     if (e.button !== 0) return;
     drag = {x: e.clientX, at: timeAt(e)};
     canvas.setPointerCapture(e.pointerId);
+    tell(e); // a finger does not move before it touches
   };
   canvas.onpointermove = (e) => {
     if (drag) {
@@ -763,8 +856,7 @@ function navigable(name) {
         : [drag.at, timeAt(e)].sort((a, b) => a - b);
       paint();
     }
-    const text = state.runs[name] && describe(canvas, state.runs[name], shown(), e);
-    if (text) byId('moment').textContent = text;
+    tell(e);
   };
   canvas.onpointerup = canvas.onpointercancel = (e) => {
     const selection = state.selection;

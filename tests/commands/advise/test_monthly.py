@@ -27,6 +27,20 @@ CONFIG = '''high-availability.type: kubernetes
 kubernetes.cluster-id: etl
 high-availability.storageDir: hdfs:///ha
 '''
+# Its fixes set the parallelism, which changes each run without a failure, but not their mean.
+HOURLY = '''version: 1
+name: hourly
+profile: flink-1.20
+config-file: config.yaml
+job:
+  stages:
+    - {name: read, parallelism: auto, recorded-parallelism: 72,
+       duration: {lognormal: {median: 3 min, sigma: 0.3}},
+       source: {connector: filesystem, splits: 900}}
+    - {name: sum, parallelism: auto, recorded-parallelism: 24, inputs: [read], sink: kafka,
+       duration: {lognormal: {median: 2 min, sigma: 0.3}}}
+cluster: {workers: 6, slots: 4}
+'''
 DEADLINE_NS = 3 * 3600 * 10**9
 ADVISE = ('advise', 'job.yaml', '--no-tune', '--deadline', '3 h')
 MEASURES = {
@@ -112,6 +126,37 @@ class Monthly(unittest.TestCase):
         self.assertGreater(usual, 0)
         self.assertEqual(advice['month_today']['cost_nanousd'], 0)
         self.assertAlmostEqual(advice['month_with_lines']['io_cost_nanousd'], 30 * usual, delta=30)
+
+    def test_the_price_does_not_depend_on_the_seed(self):
+        self.user.write('hourly.yaml', HOURLY)
+        self.user.write('config.yaml',
+                        CONFIG.replace('hdfs:///', 's3://b/') + 'parallelism.default: 24\n')
+        answers = [self.user.json('advise', 'hourly.yaml', '--no-tune', '--rate', 'crash=1',
+                                  '--rate', 'taskmanager-loss=0.5', '--period', '1h',
+                                  '--slot-price', '0.05 usd/h', '--seed', seed)
+                   for seed in range(1, 6)]
+        durations = [[advice['no_failure'][case]['means']['makespan_ns']
+                      for case in ('today', 'with_lines')] for advice in answers]
+        self.assertTrue(any(after > before for before, after in durations), durations)
+        months = [advice['month_with_lines'] for advice in answers]
+        mean = statistics.mean(month['cost_nanousd'] for month in months)
+        for month in months:
+            self.assertEqual(month['added_slot_time_ns'], 0)
+            self.assertAlmostEqual(month['cost_nanousd'], mean, delta=mean / 5)
+        self.assertGreaterEqual(sum(abs(month['cost_nanousd'] - mean) <=
+                                    month['margins']['cost_nanousd'] for month in months), 4)
+
+    def test_the_first_lines_say_if_the_advice_costs_more(self):
+        self.user.write('config.yaml', CONFIG.replace('hdfs:///', 's3://b/'))
+        priced = (*ADVISE, '--runs', 8, '--period', '3h', '--slot-price', '0.05', '--rate')
+        opening = self.user.run(*priced, 'crash=0').stdout.partition('\n\n')[0]
+        wording.check('The advice costs more', wording.sentence(opening, 'At your rates'))
+        self.assertNotIn('At your rates', self.user.run(*priced, 'crash=5').stdout)
+        (self.user.folder / 'jobs').mkdir()
+        self.user.write('jobs/job.yaml', JOB.replace('config-file: config.yaml\n', ''))
+        fleet = self.user.run('advise', '--jobs', 'jobs', '--config', 'config.yaml', *priced[5:],
+                              'crash=0').stdout
+        self.assertIn('At your rates, the advice costs more', fleet.partition('Now ->')[0])
 
     def test_no_rate_is_invented(self):
         self.assertIsNone(self.user.json(*ADVISE, '--runs', 4)['month_today'])

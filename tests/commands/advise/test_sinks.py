@@ -159,7 +159,7 @@ class Sinks(Case):
         screen = self.user.run('advise', 'job.yaml', '--no-tune', '--period', '1h', '--rate',
                                'taskmanager-loss=1', '--rate', 'crash=0.2').stdout
         table = re.search(r'(?m)^Per month.*\n(.+\n)+', screen)[0]
-        for label in 'As written', 'Recommended', 'Accepting duplicate rows':
+        for label in 'As written', 'Recommended', 'With duplicates':
             self.assertIn(label, table)
         self.assertNotIn('Mean of all failure types', screen)
 

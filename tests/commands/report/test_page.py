@@ -62,10 +62,12 @@ CHECKS = {
             return !hit.querySelector(":scope > title") ||
                 Math.hypot(centre(hit)[0] - x, centre(hit)[1] - y) > 8;
         }).map((title) => title.textContent)""",
+    'long or unreadable tooltip': """return $("svg title").map((title) => title.textContent)
+        .filter((text) => text.length > 400 || /\\de-\\d/.test(text))""",
     'not copied': """return $("pre").filter((pre) => {
         if (!/^\\S*recoup |^\\s*[\\w.-]+: /m.test(pre.textContent)) return false;
-        if (!pre.nextElementSibling?.matches("button.copy")) return true;
-        pre.nextElementSibling.click();
+        if (!pre.previousElementSibling?.matches("button.copy")) return true;
+        pre.previousElementSibling.click();
         return getSelection().toString().trim() !== pre.textContent.trim();
     }).map((pre) => pre.textContent)"""}
 
@@ -169,6 +171,10 @@ class Page(unittest.TestCase):
             self.browser.open(self.folder / f'{name}.html')
             self.assertLess(self.browser.run(
                 'return document.querySelector(".answer").getBoundingClientRect().bottom'), 500)
+            button, chart = self.browser.run(
+                PRELUDE + 'return [$(".copy")[0], charts[0]].map((box) => '
+                'box.getBoundingClientRect().top)')
+            self.assertLess(button, min(chart, 1100 if width == 390 else 750))
             self.browser.run(PRELUDE + '$("details").forEach((fold) => { fold.open = true; });'
                              'window.dispatchEvent(new Event("resize"))')
             if self.keep:
@@ -186,15 +192,24 @@ class Page(unittest.TestCase):
 
     def test_a_default_sweep(self):
         self.check_sweep('daily.yaml')
+        self.assertRegex(self.browser.run(PRELUDE + 'return $("#failovers")[0].textContent'),
+                         r'(?s)for failures near .* \(95% CI .*bars show their 95% confidence')
 
     def test_a_sink(self):
         self.check_sweep(f'{self.source}/tests/commands/sweep/jobs/clicks.yaml')
+        self.assertRegex(
+            self.browser.run(PRELUDE + 'return $("#answer")[0].innerText'),
+            r'(?s)^Apply .*JobManager crash.*TaskManager node loss.*Add to config.*Copy.*'
+            r'enableCompact.*rare, but possible.*Copy\s+recoup advise .*exchange=all-to-all.*'
+            r'Copy\s+recoup advise .*--accept SINK-TWICE.*Result: Fail')
 
     def test_a_grid(self):
         self.check_sweep('orders-grid.yaml')
 
     def test_conditions(self):
         self.check_sweep('study.yaml')
+        self.assertRegex(self.browser.run(PRELUDE + 'return $(".answer")[0].textContent'),
+                         r'^[^.]*(workers=15;.*workers=50;.*workers=150| in 3 of 3 conditions)\.')
 
     def test_a_table_that_cannot_fit_is_stacked(self):
         path = self.grown('long', 3, 'min-pause')

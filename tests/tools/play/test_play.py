@@ -11,6 +11,7 @@ import argparse
 import glob
 import json
 import os
+import random
 import re
 import shlex
 import subprocess
@@ -59,7 +60,17 @@ spec:
 PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
 CLIPPED = '''return [...document.querySelectorAll("html, pre, .scroll")]
     .filter((box) => box.scrollWidth > box.clientWidth).map((box) => box.textContent)'''
-SHOWN = 'document.getElementById("fingerprints").textContent'
+SHOWN = 'document.getElementById("numbers").dataset.fingerprints'
+LEASE = 'high-availability.kubernetes.leader-election.lease-duration'
+RECOVERY_KEYS = [PAUSE, 'job-event.store.write-buffer.flush-interval',
+                 'execution.batch.job-recovery.previous-worker.recovery.timeout']
+PLACES = '''return [...document.querySelectorAll("input, select, .controls button")]
+    .map((control) => Math.round(control.getBoundingClientRect().top + scrollY))'''
+# Every position of the sliders and of the list, as the control's id and its value.
+POSITIONS = '''return [...document.querySelectorAll("input[type=range], select")].flatMap((control) =>
+    (control.options ? [...control.options].map((option) => option.value)
+        : Array.from({length: Number(control.max) + 1}, (_, i) => String(i)))
+    .map((value) => [control.id, value]))'''
 # Repaints the page and returns every text that is drawn.
 LABELS = '''const labels = [], prototype = CanvasRenderingContext2D.prototype;
 const fillText = prototype.fillText;
@@ -110,7 +121,7 @@ class Play(unittest.TestCase):
         words = ['scenarios/defaults.yaml', '--set']
         crash = native([*words, 'faults=[{at: 50%, kill: master}]'])['fingerprint']
         self.assertIn(crash, self.page('defaults', '--set', 'faults=[]', '--no-tune'))
-        self.assertIn('session-timeout',
+        self.assertIn('Session timeout',
                       self.browser.run('return document.getElementById("settings").innerText'))
 
     def test_the_options_are_those_of_advise(self):
@@ -135,7 +146,7 @@ class Play(unittest.TestCase):
                                 text=True, capture_output=True, cwd=self.source).stdout
         self.page(job)
         self.assertIn(' '.join(screen.split('. ')[1].split()), ' '.join(self.text('lines').split()))
-        for words in 'FORWARD-EDGE', 'enableCompact', '--accept SINK-TWICE', 'As written':
+        for words in 'FORWARD-EDGE', 'enableCompact', '--accept SINK-TWICE', 'JobManager crash':
             self.assertIn(words, self.text('lines'))
         self.assertNotIn(self.folder.name, self.text('lines'))
         for width in 390, 1280:
@@ -233,8 +244,7 @@ class Play(unittest.TestCase):
                'config.restart-strategy.type=none')
         self.assertIn(native(['scenarios/defaults.yaml', *own])['fingerprint'],
                       self.page('defaults', *own))
-        said = self.browser.run('return document.getElementById("verdict").textContent')
-        self.assertIn('In the run shown, the job fails after', said)
+        self.assertIn('Current settings: fails after', self.text('today-title'))
         self.browser.wait('document.getElementById("verdict").textContent.includes("of 40")')
         bad = self.browser.run('return document.querySelector("#numbers td").textContent')
         self.assertEqual(bad, '40 of 40')
@@ -247,7 +257,7 @@ class Play(unittest.TestCase):
     def text(self, name):
         return self.browser.run(f'return document.getElementById("{name}").textContent')
 
-    def test_it_starts_from_the_advice_and_offers_nothing_that_lint_rejects(self):
+    def test_it_starts_from_the_advice_and_timeouts_follow_each_other(self):
         sets = ('--set', 'preset=kubernetes', '--set', 'faults=[{at: 75%, kill: master}]')
         self.page('node-loss', *sets)
         advice = json.loads(subprocess.run(
@@ -263,28 +273,106 @@ class Play(unittest.TestCase):
         runs = native(['scenarios/node-loss.yaml', *sets, '--runs', '40'])['summary']
         self.assertRegex(self.text('verdict'),
                          f', {runs["outcomes"]["failed"]} of 40 .*With the changes, 0 of 40')
-        self.move('heartbeat.timeout', 4)  # 100 s, which exceeds the advised lease
-        self.browser.wait('document.getElementById("lines").textContent.includes("--vary")')
-        self.assertIn('error K8S-RACE', self.text('findings'))
-        self.move('lease-d', 4)  # 30 s, which is less than the advised renew-deadline
-        self.browser.wait('document.getElementById("error").textContent.includes("renew-d")')
-        self.assertNotIn('of 40', self.browser.run('return document.body.innerText'))
-        self.assertEqual(self.browser.run(LABELS).count('Stages'), 1)
-        self.browser.run('document.getElementById("reset").click()')
-        self.browser.wait('document.getElementById("error").hidden')
-        self.assertEqual(self.browser.run(LABELS).count('Stages'), 2)
+        self.move('heartbeat.timeout', '2 min')
+        self.assertEqual(self.sliders()[LEASE][0], '145 s (follows)')
+        self.assertNotIn('K8S-RACE', self.text('findings'))
+        self.move(LEASE, '1 min')
+        self.assertEqual(self.sliders()['heartbeat.timeout'][0], '35 s (follows)')
+        self.assertIn('renew-deadline: 35 s', self.text('dependents'))
+        (command,) = self.code()
+        self.assertEqual(re.findall('--vary .*', command), [f"--vary 'config.{LEASE}=1 min'"])
+        sweep = subprocess.run([self.recoup, *shlex.split(command)[1:], '--runs=2', '--exit-zero',
+                                f'--db={self.folder.name}/lease.db'], check=True, text=True,
+                               capture_output=True, cwd=self.source).stdout
+        self.assertRegex(' '.join(sweep.split()), 'heartbeat.timeout moves [^.]* 35 s at 1 min')
+
+    def test_a_recommended_value_without_the_fixes_asks_for_them(self):
+        self.page('node-loss', '--set', 'preset=kubernetes', '--no-tune')
+        self.change('document.getElementById("advised").click()')
+        self.move(LEASE, '75 s')
+        self.assertEqual(self.sliders()[LEASE][0], '75 s (recommended)')
+        self.assertEqual(self.text('lines'), 'This run lacks the recommended fixes. Apply them to '
+                         'get their options.')
+
+    def set_control(self, name, value):
+        self.change(f'''const control = document.getElementById("{name}");
+            control.value = "{value}";
+            control.dispatchEvent(new Event(control.options ? "change" : "input"))''')
+
+    def walk(self, width, seed):
+        """Visits every position of every control in a random order."""
+        self.browser.resize(width, 800)
+        places, positions = self.browser.run(PLACES), self.browser.run(POSITIONS)
+        generator = random.Random(seed)
+        generator.shuffle(positions)
+        # The sliders of the options are walked twice: with the fixes, and without them.
+        second = [position for position in reversed(positions) if position[0] != 'crash']
+        for i, (name, value) in enumerate(positions + second):
+            if i == len(positions):
+                self.change('document.getElementById("reset").click()')
+                self.change('document.getElementById("advised").click()')
+            with self.subTest(width=width, step=i, control=name, value=value):
+                self.set_control(name, value)
+                self.assert_controls_match_the_run()
+                self.assertEqual(self.browser.run(PLACES), places)
+        self.assertEqual((self.browser.run(CLIPPED), self.browser.errors()), ([], []))
+
+    def test_every_position_of_every_control_gives_the_result_of_run(self):
+        self.page(self.write_job('kafka', ''), '--set', 'high-availability.type=kubernetes')
+        self.assertIn(LEASE, self.sliders())
+        self.walk(390, seed=1)
+        self.page(self.write_job('filesystem', 'execution.batch.job-recovery.enabled: true'),
+                  '--accept', 'SINK-TWICE')
+        self.walk(1280, seed=2)
+
+    def test_the_options_of_recovery_have_sliders_even_if_the_run_meets_no_failure(self):
+        for profile in 'flink-1.20', 'hardened':
+            self.page('defaults', '--no-tune', '--set', f'profile={profile}', '--set',
+                      'faults=[{at: 300 d, kill: master}]')
+            self.assertLessEqual({*RECOVERY_KEYS, 'heartbeat.timeout'}, set(self.sliders()))
+            self.assert_controls_match_the_run()
+            for value in '2 s', '5 s', '10 s':
+                self.move(PAUSE, value)
+                self.assert_controls_match_the_run()
+
+    def test_a_new_run_is_shown_whole_and_without_the_old_caption(self):
+        self.page('defaults', '--no-tune')
+        hint = self.text('moment')
+        self.set_control('crash', 80)
+        whole = self.browser.run(LABELS)
+        for button in 'next', 'play':
+            self.set_control('crash', 10)
+            self.browser.run(f'document.getElementById("{button}").click()')
+            self.set_control('crash', 80)
+            self.assertEqual((self.browser.run(LABELS), self.text('moment'), self.text('play')),
+                             (whole, hint, 'Play'))
+        self.browser.run('document.getElementById("next").click()')
+        self.change('document.getElementById("reset").click()')
+        self.assertEqual(self.text('moment'), hint)
+
+    def test_a_tap_shows_a_subtask(self):
+        self.page('defaults', '--no-tune')
+        self.browser.resize(390, 800)
+        box = self.browser.run('return document.getElementById("today").getBoundingClientRect()')
+        point = {'x': box['x'] + 85, 'y': box['y'] + 120}
+        for kind, points in ('touchStart', [point]), ('touchEnd', []):
+            self.browser.call('/goog/cdp/execute', {'cmd': 'Input.dispatchTouchEvent', 'params': {
+                'type': kind, 'touchPoints': points}})
+        self.browser.wait('document.getElementById("moment").textContent.includes("attempt 0")', 10)
 
     def change(self, script):
         """Runs a script that changes a control, and waits for the new runs."""
         before = self.browser.run('return document.body.dataset.turn')
         self.browser.run(script)
-        self.browser.wait(f'Number(document.body.dataset.turn) > {before}')
+        self.browser.wait(f'Number(document.body.dataset.turn) > {before} || '
+                          '!document.getElementById("error").hidden')
+        self.assertEqual(self.text('error'), '')
 
     def sliders(self):
         """The value beside each slider, and its position."""
         return self.browser.run("""return Object.fromEntries(
-            [...document.querySelectorAll("input[data-setting]")].map((slider) => [
-                slider.labels[0].textContent,
+            [...document.querySelectorAll("input[data-key]")].map((slider) => [
+                slider.dataset.key,
                 [slider.parentNode.querySelector("output").textContent, slider.value]]))""")
 
     def assert_controls_match_the_run(self):
@@ -292,11 +380,12 @@ class Play(unittest.TestCase):
                 for key, (text, _) in self.sliders().items()]
         words = shlex.split(self.text('command'))[2:]
         for more in [], sets:
-            self.assertIn(native(words + more)['fingerprint'], self.text('fingerprints'))
+            self.assertEqual(native(words + more)['fingerprint'],
+                             self.browser.run('return ' + SHOWN).split()[1])
 
     def test_controls_work_in_any_order(self):
         slide = ('const slider = [...document.querySelectorAll("label")].find((label) => '
-                 'label.textContent.includes("min-pause")).control; slider.value = slider.max;'
+                 'label.textContent.includes("Snapshot pause")).control; slider.value = slider.max;'
                  'slider.dispatchEvent(new Event("input"))')
         toggle = 'document.getElementById("advised").click()'
         self.page('../docs/examples/daily')
@@ -315,7 +404,7 @@ class Play(unittest.TestCase):
                 self.assertEqual(self.browser.run(CLIPPED), [])
         self.change(slide)
         (command,) = self.code()
-        self.assertRegex(command, f'^recoup sweep .*daily.yaml --vary .config.{PAUSE}=24 min.$')
+        self.assertRegex(command, rf'^recoup sweep .*daily.yaml --vary .config.{PAUSE}=\d+ (min|h).$')
         subprocess.run([self.recoup, *shlex.split(command)[1:], '--dry-run'], check=True,
                        capture_output=True, cwd=self.source)
 
@@ -329,7 +418,8 @@ class Play(unittest.TestCase):
             self.browser.run(enter % wrong)
             self.assertIn('whole number', self.text('error'))
             self.assertIn('no result', self.text('verdict'))
-        self.change(enter % 1339068651053309361)
+        self.browser.run(enter % 1339068651053309361)
+        self.browser.wait('document.getElementById("error").hidden')
         self.assertIn('--seed 1339068651053309361', self.text('command'))
         self.assertEqual(self.text('error'), '')
         self.assert_controls_match_the_run()
@@ -348,11 +438,15 @@ class Play(unittest.TestCase):
         return self.browser.run('return [...document.querySelectorAll("#lines pre")]'
                                 '.map((pre) => pre.textContent).join("")').splitlines()
 
-    def move(self, label, step):
-        self.browser.run('''const slider = [...document.querySelectorAll("label")]
-                                .find((label) => label.textContent.includes(arguments[0])).control;
-                            slider.value = arguments[1];
-                            slider.dispatchEvent(new Event("input"));''', label, step)
+    def move(self, key, text):
+        """Moves the slider of an option to the step with this value."""
+        name, step = self.browser.run('''const [key, text] = arguments;
+            const {sliders} = JSON.parse(document.getElementById("data").textContent);
+            return [document.querySelector(`[data-key="${key}"]`).id,
+                sliders.find((s) => s.key === key).steps.findIndex((s) => s.text === text)]''',
+                                      key, text)
+        self.assertGreaterEqual(step, 0)
+        self.set_control(name, step)
 
     def test_options_are_for_the_users_file(self):
         config = os.path.join(self.folder.name, 'nightly.yaml')
@@ -438,7 +532,7 @@ def main():
     parser.add_argument('--source', required=True)
     parser.add_argument('--module', required=True)
     parser.add_argument('--all', action='store_true')
-    arguments = parser.parse_args()
+    arguments, rest = parser.parse_known_args()
     Play.recoup, Play.source = os.path.abspath(arguments.recoup), arguments.source
     if not webdriver.is_here():
         print('skipped: apt-get install chromium chromium-driver, then run it again')
@@ -454,7 +548,7 @@ def main():
         Play.scenarios = [os.path.relpath(path, folder)[:-5] for path in
                           sorted(glob.glob(os.path.join(folder, '**', '*.yaml'), recursive=True))
                           if 'sweeps' not in path and 'base' not in os.path.basename(path)]
-    return 0 if unittest.main(argv=sys.argv[:1], exit=False).result.wasSuccessful() else 1
+    return 0 if unittest.main(argv=sys.argv[:1] + rest, exit=False).result.wasSuccessful() else 1
 
 
 if __name__ == '__main__':

@@ -12,6 +12,10 @@
 #include "sim/det_math.h"
 #include "util/allocate.h"
 
+// Every run pays for added time, so one that is due to chance would outweigh all failures. This
+// many margins of 95% make that about as rare as 1 in 1,000.
+#define CLEAR_MARGINS 1.7
+
 int64_t advise_whole(double value)
 {
     return value < -9e18 ? -INT64_MAX : value < 9e18 ? (int64_t)value : INT64_MAX;
@@ -118,16 +122,43 @@ static double margin_of(const struct seed_totals *seeds, const struct database_r
     return margin;
 }
 
-// A speed-up is not credited, because the model divides work among more subtasks without overhead.
-static void add_slowdown(const struct estimation *e, uint32_t index, struct advise_monthly *month)
+// Adds the time by which the options clearly lengthen a run without a failure. A speed-up is not
+// credited, because the model divides work among more subtasks without overhead.
+static void add_slowdown(const struct estimation *e, uint32_t index, struct seed_totals *seeds)
 {
-    struct stats_difference duration =
-        advise_compare_job(e->current.of[SCENARIO_FAILURE_NONE],
-                           e->single.of[SCENARIO_FAILURE_NONE], index)
-            .costs[RUN_COST_FAULTLESS];
-    double added_ns = duration.n > 0 ? month->runs * fmax(0, duration.mean) : 0;
-    month->totals[ADVISE_TOTAL_DELAY_NS] += added_ns;
-    month->added_slot_ns = added_ns * (double)e->schedule->slots[index];
+    const struct advise_cell *before = e->current.of[SCENARIO_FAILURE_NONE];
+    const struct advise_cell *after = e->single.of[SCENARIO_FAILURE_NONE];
+    const struct database_runs *current = advise_cell_runs(before, index);
+    const struct database_runs *changed = advise_cell_runs(after, index);
+    const struct stats_difference added =
+        advise_compare_job(before, after, index).costs[RUN_COST_FAULTLESS];
+
+    if (!(added.mean > CLEAR_MARGINS * (added.interval.high - added.mean))) {
+        return;
+    }
+    for (uint64_t i = 0; i < changed->n; i++) {
+        const bool is_paired = i < current->n && current->runs[i].has_cost[RUN_COST_FAULTLESS] &&
+                               changed->runs[i].has_cost[RUN_COST_FAULTLESS];
+        const double added_ns = is_paired ? cost_of(&changed->runs[i], RUN_COST_FAULTLESS) -
+                                                cost_of(&current->runs[i], RUN_COST_FAULTLESS)
+                                          : added.mean;
+
+        seeds[i].of[ADVISE_TOTAL_DELAY_NS] += added_ns;
+        seeds[i].of[ADVISE_TOTAL_ADDED_SLOT_NS] = added_ns * (double)e->schedule->slots[index];
+    }
+}
+
+// The price of each seed, so that its margin has the errors of all its parts.
+static void add_prices(const struct advise_rates *rates, struct seed_totals *seeds, uint64_t n)
+{
+    for (struct seed_totals *seed = seeds; seed < seeds + n; seed++) {
+        const double slot_ns =
+            seed->of[ADVISE_TOTAL_LOST_NS] + seed->of[ADVISE_TOTAL_ADDED_SLOT_NS];
+
+        seed->of[ADVISE_TOTAL_NANOUSD] =
+            slot_ns / (double)NS_PER_HOUR * rates->slot_hour_usd * 1e9 +
+            seed->of[ADVISE_TOTAL_LOG_NANOUSD];
+    }
 }
 
 static struct advise_exposure exposure_of(const struct estimation *e, uint32_t index)
@@ -164,6 +195,8 @@ static struct advise_monthly estimate_job(const struct estimation *e, uint32_t i
     }
     if (is_complete) {
         add_resubmissions(seeds, usual->n);
+        add_slowdown(e, index, seeds);
+        add_prices(e->rates, seeds, usual->n);
     }
     for (enum advise_total total = 0; is_complete && total < ADVISE_TOTALS; total++) {
         month.totals[total] = month.runs * mean_of(seeds, usual->n, total);
@@ -180,7 +213,6 @@ static struct advise_monthly estimate_job(const struct estimation *e, uint32_t i
             run_history_odds(&e->job->scenario, e->schedule->durations_ns[index]).failures_per_run;
         month.failures += month.failures_of[SCENARIO_FAILURE_SCENARIO];
     }
-    add_slowdown(e, index, &month);
     return is_complete ? month : (struct advise_monthly){.runs = 0};
 }
 
@@ -219,17 +251,9 @@ void advise_monthly_add(struct advise_monthly *sum, const struct advise_monthly 
     for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         sum->failures_of[type] += month->failures_of[type];
     }
-    sum->added_slot_ns += month->added_slot_ns;
     for (int i = 0; i < ADVISE_TOTALS; i++) {
         // Jobs share their seeds, so their errors are taken to add up in full.
         sum->totals[i] += month->totals[i];
         sum->margins[i] += month->margins[i];
     }
-}
-
-double advise_monthly_usd(const struct advise_monthly *month, const struct advise_rates *rates)
-{
-    return (month->totals[ADVISE_TOTAL_LOST_NS] + month->added_slot_ns) / (double)NS_PER_HOUR *
-               rates->slot_hour_usd +
-           month->totals[ADVISE_TOTAL_LOG_NANOUSD] / 1e9;
 }

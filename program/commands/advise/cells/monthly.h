@@ -16,6 +16,8 @@ enum advise_total {
     ADVISE_TOTAL_LOST_NS,
     ADVISE_TOTAL_DELAY_NS, // effective delay, and the time that the options add to every run
     ADVISE_TOTAL_LOG_NANOUSD,
+    ADVISE_TOTAL_ADDED_SLOT_NS, // that the options cost in runs without a failure
+    ADVISE_TOTAL_NANOUSD,       // of lost work, added slot time and the event log
     ADVISE_TOTALS
 };
 
@@ -24,7 +26,6 @@ struct advise_monthly {
     double failures, failures_of[SCENARIO_FAILURE_COUNT]; // of all types, and by type
     double totals[ADVISE_TOTALS];
     double margins[ADVISE_TOTALS]; // half the widths of their 95% confidence intervals
-    double added_slot_ns;          // that the options cost in runs without a failure
 };
 
 // What the estimate needs to know about each job of the advisor's fleet.
@@ -41,8 +42,6 @@ void advise_monthly_estimate(struct advise_job *job, const struct advise_variant
                              const struct advise_schedule *schedule, struct advise_monthly *by_job);
 // Adds the estimate of one job to a sum.
 void advise_monthly_add(struct advise_monthly *sum, const struct advise_monthly *month);
-// The price of lost work, of added slot time and of the event log.
-double advise_monthly_usd(const struct advise_monthly *month, const struct advise_rates *rates);
 // Converts an estimate to an integer, saturating at the limits.
 int64_t advise_whole(double value);
 

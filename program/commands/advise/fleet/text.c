@@ -199,6 +199,8 @@ void fleet_text(const struct fleet_answer *a, const struct util_style *style,
         add_import_warning(a, false, &document);
         fleet_add_exception_names(a, &document);
         add_answer(a, &document);
+        advise_monthly_add_warning(&a->advice->job.input, "the advice", &a->total[FLEET_TODAY],
+                                   &a->total[FLEET_LINES], &document);
         advice_add_failures(a->advice, DOCUMENT_SHORTEST, &document);
         advice_add_choices(a->advice, &document);
         advice_add_decision(a->advice, &document);

@@ -68,7 +68,9 @@ static enum advice_row_id row_at(uint32_t place)
 static const char *brief_label(const struct advice *advice, enum advice_row_id id)
 {
     return id == advice->chosen            ? "Recommended"
-           : id == advice->with_duplicates ? "Accepting duplicate rows"
+           : id == advice->with_duplicates ? "With duplicates"
+           : id == ADVICE_COMPACTED        ? "With enableCompact"
+           : id == ADVICE_HELD_BACK        ? "With job recovery"
                                            : advice_row_label(id);
 }
 

@@ -20,10 +20,16 @@ struct advise_month_row {
 };
 
 // Appends a table of at least one configuration, of which it shows the first `n_shown`. Remedies
-// have their conditions in place of the prices.
+// have their conditions in place of the prices. It omits the margins for which a terminal has no
+// room.
 void advise_monthly_add_table(const struct advise_input *input, const struct advise_month_row *rows,
                               uint32_t n_rows, uint32_t n_shown, const struct util_style *style,
                               enum document_length from, struct document *document);
+// Appends a warning if a month with `subject`, such as "the advice", costs more money, slot time or
+// delay than one with the current configuration.
+void advise_monthly_add_warning(const struct advise_input *input, const char *subject,
+                                const struct advise_monthly *before,
+                                const struct advise_monthly *after, struct document *document);
 // Appends sentences on what the estimate for the current configuration omits.
 void advise_monthly_describe_limits(const struct advise_input *input,
                                     const struct advise_monthly *current, struct util_text *text);

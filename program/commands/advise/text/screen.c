@@ -7,6 +7,7 @@
 #include "commands/advise/cells/sequence.h"
 #include "commands/advise/text/month.h"
 #include "commands/advise/text/text.h"
+#include "commands/advise/text/words.h"
 #include "config/edit.h"
 #include "hazards/print.h"
 #include "hazards/verdict.h"
@@ -124,6 +125,14 @@ static void add_month(const struct advice *advice, const struct util_style *styl
     }
 }
 
+static const char *name_shown_row(const struct advice *advice)
+{
+    if (!advice_asks_to_decide(advice)) {
+        return "the advice";
+    }
+    return advice_shown_row(advice) == advice->chosen ? "choice 2" : "choice 1";
+}
+
 static void add_remedies(const struct advice *advice, const struct util_style *style,
                          struct document *document)
 {
@@ -185,6 +194,9 @@ void advice_print(const struct advice *advice, const struct advice_write *write,
 
     util_page_init(&part, &text, &page->style);
     advice_add_answer(advice, advice->job.scenario.name, &document);
+    advise_monthly_add_warning(&advice->job.input, name_shown_row(advice),
+                               &advice->rows[ADVICE_AS_WRITTEN].month,
+                               &advice->rows[advice_shown_row(advice)].month, &document);
     advice_add_failures(advice, DOCUMENT_SHORTEST, &document);
     add_month(advice, &page->style, &document);
     advice_add_choices(advice, &document);

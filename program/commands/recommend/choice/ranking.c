@@ -301,6 +301,7 @@ int ranking_follow_steps(struct ranking *t, uint32_t n_steps)
         t->centers[axis] = center;
         if (center != GRID_NONE && ranking_is_varied(&grid->axes[axis])) {
             choose_along(t, axis, center);
+            t->winners[axis] = t->best;
             center = t->best != GRID_NONE ? t->best : center;
         }
     }

@@ -40,6 +40,7 @@ struct ranking {
     bool fails_sweep;                  // the best point does, so none is recommended
     uint32_t center;                   // the best point, or else one that stands for the condition
     uint32_t centers[GRID_AXES_MAX];   // by axis: the point around which it was varied
+    uint32_t winners[GRID_AXES_MAX];   // by axis: the point that its step chose; or GRID_NONE
     struct grid_setup setup;           // of `center`
 };
 
@@ -48,7 +49,7 @@ void ranking_decide(struct ranking *ranking);
 // Completes a trade-off whose `best` and `gap` the caller has set.
 void ranking_conclude(struct ranking *ranking);
 // Makes the first choices of a stepwise sweep with the points that have runs, and sets only `rows`,
-// `centers` and `best`. It has a step for each axis. Returns a SQLite code.
+// `centers`, `winners` and `best`. It has a step for each axis. Returns a SQLite code.
 int ranking_follow_steps(struct ranking *ranking, uint32_t n_steps);
 // Lists the best point, and then each that would be best without the changes of those before it, as
 // long as they are better than the grid's `fixed` point. Returns their number.

@@ -33,6 +33,7 @@ static struct ranking undecided(const struct grid *grid, struct ranking_row *row
 
     for (uint32_t a = 0; a < GRID_AXES_MAX; a++) {
         t.centers[a] = GRID_NONE;
+        t.winners[a] = GRID_NONE;
     }
     return t;
 }

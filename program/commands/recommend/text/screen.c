@@ -466,34 +466,64 @@ static void add_result(const struct selection *selection, struct document *docum
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Result", &text);
 }
 
-void selection_add_evidence(const struct selection *selection, struct document *document)
+static void add_comparisons(const struct selection *selection, struct document *document)
 {
-    selection_add_warnings(selection, document);
     selection_add_tables(selection, document);
     add_notes(selection, document);
     selection_add_timeouts(selection, document);
 }
 
-void selection_document(const struct selection *selection, struct document *document)
+void selection_add_evidence(const struct selection *selection, struct document *document)
 {
-    const struct sweep_advice *advice = &selection->advice;
-    const uint32_t n_leading = selection_opens_with_rows(selection) ? 0 : advice->n_leading;
+    selection_add_warnings(selection, document);
+    add_comparisons(selection, document);
+}
 
-    if (advice->screen.n_blocks == 0) {
+// The blocks of the stored advice that precede its options, unless the rows give the answer.
+static uint32_t count_leading(const struct selection *selection)
+{
+    return selection_opens_with_rows(selection) ? 0 : selection->advice.n_leading;
+}
+
+static void add_opening(const struct selection *selection, struct document *document)
+{
+    if (selection->advice.screen.n_blocks == 0) {
         add_answer(selection, document);
     } else if (selection_opens_with_rows(selection)) {
         add_varied_answer(selection, document);
     } else {
-        document_append(document, &advice->screen, 0, n_leading);
+        document_append(document, &selection->advice.screen, 0, count_leading(selection));
     }
-    selection_add_evidence(selection, document);
-    if (advice->screen.n_blocks > 0) {
-        document_append(document, &advice->screen, n_leading, advice->screen.n_blocks);
-    }
+    selection_add_warnings(selection, document);
+}
+
+static void add_actions(const struct selection *selection, struct document *document)
+{
+    const struct document *advice = &selection->advice.screen;
+
+    document_append(document, advice, count_leading(selection), advice->n_blocks);
     if (!has_failing_best(selection)) {
         selection_add_command(selection, document);
     }
     add_result(selection, document);
+}
+
+// A terminal shows the end of a long screen, so the options come last.
+void selection_document(const struct selection *selection, struct document *document)
+{
+    add_opening(selection, document);
+    add_comparisons(selection, document);
+    add_actions(selection, document);
+}
+
+uint32_t selection_report_document(const struct selection *selection, struct document *document)
+{
+    add_opening(selection, document);
+    add_actions(selection, document);
+    const uint32_t n_leading = document->n_blocks;
+
+    add_comparisons(selection, document);
+    return n_leading;
 }
 
 // A user who has listed a few values expects a row for each.

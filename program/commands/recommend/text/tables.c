@@ -114,6 +114,18 @@ static bool shows_fix(const struct table *table)
     return false;
 }
 
+// A later step compares the winner of a section with other rows than those beside it.
+static struct ranking_row row_in_section(const struct table *table, uint32_t index)
+{
+    struct ranking_row row = table->t->rows[index];
+
+    if (table->section != GRID_NONE && table->t->winners[table->section] == index &&
+        row.step != CHOICE_NOT_COMPARED && row.rule == NULL) {
+        row.step = CHOICE_CHOSEN;
+    }
+    return row;
+}
+
 static const char *find_mark(const struct table *table, uint32_t index)
 {
     const struct grid *grid = table->grid;
@@ -122,7 +134,7 @@ static const char *find_mark(const struct table *table, uint32_t index)
     if (label != NULL || index == grid->current) {
         return label != NULL ? label : "current";
     }
-    if (table->t != NULL && choice_rules_out(table->t->rows[index].step) &&
+    if (table->t != NULL && choice_rules_out(row_in_section(table, index).step) &&
         !(table->lacks_reasons && index == grid->fixed)) {
         return "avoid";
     }
@@ -166,7 +178,7 @@ static void add_results(struct table *table, uint32_t index)
     if (table->is_verbose && table->t != NULL) {
         util_text_format(
             text, TAB "%s",
-            ranking_verdict_name(table->t->rows[index], index == table->t->recommended));
+            ranking_verdict_name(row_in_section(table, index), index == table->t->recommended));
     }
     util_text_char(text, '\n');
 }

@@ -12,6 +12,9 @@
 
 // Appends the whole screen: the answer, the tables, the options and the notes.
 void selection_document(const struct selection *selection, struct document *document);
+// Appends the same blocks in the order of a report, where the options follow the answer. Returns
+// the number of the document's blocks that precede the tables of the sweep.
+uint32_t selection_report_document(const struct selection *selection, struct document *document);
 // Appends the part between the answer and the options: the warnings, the tables and the notes.
 void selection_add_evidence(const struct selection *selection, struct document *document);
 // Prints such a document. The screen of the default sweep is shortened to fit.
@@ -36,7 +39,7 @@ bool selection_opens_with_rows(const struct selection *selection);
 
 // --- the varied axes (varied.c) ------------------------------------------------------------------
 
-// Appends a sentence with the values of the best row, which must exist.
+// Appends a sentence with the values of the best row, which must exist, or of each condition's.
 void selection_describe_best(const struct selection *selection, struct util_text *text);
 // Appends a space and a sentence on what that row gains, unless it is the unchanged one.
 void selection_describe_best_gain(const struct selection *selection, struct util_text *text);

@@ -2,6 +2,7 @@
 //
 // What a sweep says of the axes that the user has varied: their result, the options that move with
 // them, and why they may have no effect.
+#include <inttypes.h>
 #include <math.h>
 #include <sqlite3.h>
 #include <string.h>
@@ -13,18 +14,25 @@
 #include "util/shown.h"
 
 #define LINKED_VALUES_MAX 6u // of more, only the first and the last are listed
+#define NAMED_CONDITIONS_MAX 4u
 #define NOTABLE_SHARE 0.25   // of the lost work
 
 // --- the result ----------------------------------------------------------------------------------
 
-static void describe_gain(const struct ranking *t, struct util_text *text)
+static void describe_gain(const struct selection *selection, struct util_text *text)
 {
+    const struct ranking *t = &selection->rankings[selection->shown];
     static const enum grid_metric metrics[] = {GRID_LOST_WORK, GRID_DELAY, GRID_BYTES};
     static const char *const names[] = {"lost work", "delay", "bytes written"};
     const struct grid *grid = t->grid;
-    const char *lead = grid->fixed == grid->current ? " Against the current values: "
-                                                    : " Against the unchanged row: ";
+    const char *lead = ": ";
 
+    util_text_add(text, grid->fixed == grid->current ? " Against the current values"
+                                                     : " Against the unchanged row");
+    if (selection->n_with_runs > 1) {
+        util_text_add(text, " for ");
+        util_shown(text, selection->grid->conditions[selection->shown].label);
+    }
     for (size_t i = 0; i < sizeof(metrics) / sizeof(metrics[0]); i++) {
         const struct claim change =
             ranking_compare(&grid->points[grid->fixed], &grid->points[t->best], metrics[i]);
@@ -36,15 +44,72 @@ static void describe_gain(const struct ranking *t, struct util_text *text)
     util_text_char(text, '.');
 }
 
+static void describe_best_values(const struct ranking *t, struct util_text *text)
+{
+    if (t->best != GRID_NONE) {
+        ranking_describe_values(t->grid, &t->grid->points[t->best], NULL, " ", text);
+    } else {
+        util_text_add(text, "none");
+    }
+}
+
+// The number of conditions whose best row has the values of the shown one.
+static uint32_t count_agreeing(const struct selection *selection)
+{
+    struct util_text shown = {0};
+    struct util_text other = {0};
+    uint32_t n = 0;
+
+    describe_best_values(&selection->rankings[selection->shown], &shown);
+    for (uint32_t c = 0; c < selection->grid->n_conditions; c++) {
+        if (selection_has_runs(selection, c)) {
+            util_text_clear(&other);
+            describe_best_values(&selection->rankings[c], &other);
+            n += strcmp(util_text_string(&shown), util_text_string(&other)) == 0;
+        }
+    }
+    util_text_release(&shown);
+    util_text_release(&other);
+    return n;
+}
+
+static void describe_best_of_conditions(const struct selection *selection, struct util_text *text)
+{
+    const uint32_t n_agreeing = count_agreeing(selection);
+    const char *separator = "The best row depends on the condition: ";
+
+    if (n_agreeing == selection->n_with_runs || selection->n_with_runs > NAMED_CONDITIONS_MAX) {
+        util_text_add(text, "The best row has ");
+        describe_best_values(&selection->rankings[selection->shown], text);
+        util_text_format(text, " in %" PRIu32 " of %" PRIu32 " conditions.", n_agreeing,
+                         selection->n_with_runs);
+        return;
+    }
+    for (uint32_t c = 0; c < selection->grid->n_conditions; c++) {
+        if (selection_has_runs(selection, c)) {
+            util_text_add(text, separator);
+            describe_best_values(&selection->rankings[c], text);
+            util_text_add(text, " for ");
+            util_shown(text, selection->grid->conditions[c].label);
+            separator = "; ";
+        }
+    }
+    util_text_char(text, '.');
+}
+
 void selection_describe_best(const struct selection *selection, struct util_text *text)
 {
     const struct ranking *t = &selection->rankings[selection->shown];
     const struct grid *grid = t->grid;
 
+    if (selection->n_with_runs > 1) {
+        describe_best_of_conditions(selection, text);
+        return;
+    }
     util_text_add(text, t->best != grid->fixed     ? "The best row has "
                         : t->best == grid->current ? "The current values are best: "
                                                    : "With the fixes, the best row keeps ");
-    ranking_describe_values(grid, &grid->points[t->best], NULL, " ", text);
+    describe_best_values(t, text);
     if (selection->grid->n_conditions > 1) {
         util_text_add(text, " for ");
         util_shown(text, selection->grid->conditions[selection->shown].label);
@@ -57,7 +122,7 @@ void selection_describe_best_gain(const struct selection *selection, struct util
     const struct ranking *t = &selection->rankings[selection->shown];
 
     if (t->grid->fixed != GRID_NONE && t->best != t->grid->fixed) {
-        describe_gain(t, text);
+        describe_gain(selection, text);
     }
 }
 
