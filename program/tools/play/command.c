@@ -10,9 +10,9 @@
 #include "cli/overrides.h"
 #include "cli/shipped.h"
 #include "commands/advise/advisor.h"
-#include "commands/advise/sliders.h"
 #include "commands/advise/text/text.h"
 #include "tools/play/page.h"
+#include "tools/play/sliders.h"
 #include "util/input/input.h"
 #include "util/names.h"
 #include "util/output_file.h"
@@ -108,10 +108,10 @@ static int make_page(struct cli_advisor *advisor, const struct util_text *module
                                                                           : "");
         page.sweep_command = util_text_string(&sweep);
         page.scenario = &scenario;
-        advice_find_sliders(&advice, &page);
+        play_find_sliders(&advice, &page);
         play_write(&page, html);
     }
-    results_play_release(&page);
+    play_release(&page);
     advice_release(&advice);
     scenario_release(&scenario);
     util_text_release(&command);

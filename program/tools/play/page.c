@@ -15,7 +15,7 @@
 #include "util/json.h"
 #include "util/markup.h"
 
-static void put_slider(struct util_json *json, const struct results_play_slider *slider)
+static void put_slider(struct util_json *json, const struct play_slider *slider)
 {
     util_json_object(json);
     util_json_put_string(json, "key", slider->key);
@@ -24,8 +24,8 @@ static void put_slider(struct util_json *json, const struct results_play_slider 
     util_json_put_u64(json, "current", slider->current);
     util_json_put_u64(json, "advised", slider->advised);
     util_json_put_array(json, "steps");
-    for (const struct results_play_step *step = slider->steps;
-         step < slider->steps + slider->n_steps; step++) {
+    for (const struct play_step *step = slider->steps; step < slider->steps + slider->n_steps;
+         step++) {
         util_json_object(json);
         util_json_put_string(json, "text", step->text);
         util_json_put_strings(json, "dependents", step->dependents.sets, step->dependents.n_sets);
@@ -190,10 +190,10 @@ void play_write(const struct play_page *page, struct util_text *html)
     util_text_release(&data);
 }
 
-void results_play_release(struct play_page *page)
+void play_release(struct play_page *page)
 {
-    for (struct results_play_slider *slider = page->sliders;
-         slider < page->sliders + page->n_sliders; slider++) {
+    for (struct play_slider *slider = page->sliders; slider < page->sliders + page->n_sliders;
+         slider++) {
         for (uint32_t i = 0; i < slider->n_steps; i++) {
             hazard_overrides_release(&slider->steps[i].dependents);
             hazard_overrides_release(&slider->steps[i].advised_dependents);

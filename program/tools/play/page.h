@@ -10,26 +10,26 @@
 #include "util/document.h"
 #include "util/text.h"
 
-#define RESULTS_PLAY_SLIDERS_MAX 8u
-#define RESULTS_PLAY_STEPS_MAX 22u
+#define PLAY_SLIDERS_MAX 8u
+#define PLAY_STEPS_MAX 22u
 
-struct results_play_step {
+struct play_step {
     char text[SCENARIO_VALUE_TEXT];
     // The options that follow this value, without the advice and with it.
     struct hazard_overrides dependents, advised_dependents;
 };
 
-struct results_play_slider {
+struct play_slider {
     const char *key, *name; // of a Flink option
     bool is_linked;         // with the advice, only one such slider leads, and the others follow it
-    struct results_play_step steps[RESULTS_PLAY_STEPS_MAX]; // in rising order
+    struct play_step steps[PLAY_STEPS_MAX]; // in rising order
     uint32_t n_steps;
     uint32_t current, advised; // indices of steps
 };
 
 struct play_page { // owns `sliders` and `screen`, and borrows the rest
     const struct scenario *scenario;
-    struct results_play_slider sliders[RESULTS_PLAY_SLIDERS_MAX];
+    struct play_slider sliders[PLAY_SLIDERS_MAX];
     uint32_t n_sliders;
     const struct hazard_report *plan;     // what `recoup advise` recommends; may be empty
     const struct hazard_context *context; // of the plan, with a scenario
@@ -43,6 +43,6 @@ struct play_page { // owns `sliders` and `screen`, and borrows the rest
 // Appends the page.
 void play_write(const struct play_page *page, struct util_text *html);
 // Frees what a page owns. Accepts a zeroed one.
-void results_play_release(struct play_page *page);
+void play_release(struct play_page *page);
 
 #endif

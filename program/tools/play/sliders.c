@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "commands/advise/sliders.h"
+#include "tools/play/sliders.h"
 
 #include <math.h>
 #include <string.h>
@@ -16,7 +16,7 @@
 // The hardened profile holds every byte of its log, and a page has little memory.
 #define HARDENED_LOG_BYTES_MAX (UINT64_C(128) << 20)
 
-_Static_assert(RESULTS_PLAY_STEPS_MAX >= HAZARD_PAUSES + 2, "room for the current and the advised");
+_Static_assert(PLAY_STEPS_MAX >= HAZARD_PAUSES + 2, "room for the current and the advised");
 
 struct range {
     const char *key;   // NULL: the job has no such option
@@ -25,7 +25,7 @@ struct range {
 };
 
 struct amounts {
-    int64_t of[RESULTS_PLAY_STEPS_MAX];
+    int64_t of[PLAY_STEPS_MAX];
     uint32_t n;
 };
 
@@ -86,16 +86,16 @@ static void add_slider(const struct advice *advice, const struct range *range,
     if (current < 0) { // that turns the heartbeat timeout off
         return;
     }
-    SIM_ASSERT(page->n_sliders < RESULTS_PLAY_SLIDERS_MAX);
+    SIM_ASSERT(page->n_sliders < PLAY_SLIDERS_MAX);
     const struct amounts amounts = list_amounts(range, current, advised);
-    struct results_play_slider *slider = &page->sliders[page->n_sliders++];
+    struct play_slider *slider = &page->sliders[page->n_sliders++];
 
     slider->key = range->key;
     slider->name = range->name;
     slider->is_linked = advice_links_timeout(advice, &advice->plan, range->key);
     slider->n_steps = amounts.n;
     for (uint32_t i = 0; i < amounts.n; i++) {
-        struct results_play_step *step = &slider->steps[i];
+        struct play_step *step = &slider->steps[i];
 
         (is_size(range) ? scenario_units_size_text : scenario_units_duration_text)(amounts.of[i],
                                                                                    step->text);
@@ -120,7 +120,7 @@ static int64_t find_shortest_pause_ns(const struct model_config *config)
 }
 
 // The ranges end where Flink would reject a value, and no dependent option would make it fit.
-void advice_find_sliders(const struct advice *advice, struct play_page *page)
+void play_find_sliders(const struct advice *advice, struct play_page *page)
 {
     const struct hazard_context with_plan = advice_context_with_plan(advice);
     struct hazard_check current = {.context = &advice->job.context};

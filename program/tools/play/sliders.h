@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The sliders of `recoup play`: the options that the default sweep varies, over at least its range.
-#ifndef RECOUP_COMMANDS_ADVISE_SLIDERS_H
-#define RECOUP_COMMANDS_ADVISE_SLIDERS_H
+#ifndef RECOUP_TOOLS_PLAY_SLIDERS_H
+#define RECOUP_TOOLS_PLAY_SLIDERS_H
 
 #include "commands/advise/advice.h"
 #include "tools/play/page.h"
 
 // Fills the sliders of a zeroed page for an open job. The advice may have no plan.
-void advice_find_sliders(const struct advice *advice, struct play_page *page);
+void play_find_sliders(const struct advice *advice, struct play_page *page);
 
 #endif
