@@ -6,7 +6,7 @@
 
 #include "commands/advise/dependents.h"
 #include "hazards/check.h"
-#include "loader/loader.h"
+#include "loader/units.h"
 #include "models/heap.h"
 #include "sim/assert.h"
 #include "util/sort.h"

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The monthly figures of `advise`, against runs whose faults recur at the same rates."""
 import math
+import re
 import statistics
 import tempfile
 import unittest
@@ -127,14 +128,31 @@ class Monthly(unittest.TestCase):
         self.assertEqual(advice['month_today']['cost_nanousd'], 0)
         self.assertAlmostEqual(advice['month_with_lines']['io_cost_nanousd'], 30 * usual, delta=30)
 
-    def test_the_price_does_not_depend_on_the_seed(self):
+    def advise_hourly(self, parallelism):
         self.user.write('hourly.yaml', HOURLY)
-        self.user.write('config.yaml',
-                        CONFIG.replace('hdfs:///', 's3://b/') + 'parallelism.default: 24\n')
-        answers = [self.user.json('advise', 'hourly.yaml', '--no-tune', '--rate', 'crash=1',
-                                  '--rate', 'taskmanager-loss=0.5', '--period', '1h',
-                                  '--slot-price', '0.05 usd/h', '--seed', seed)
-                   for seed in range(1, 6)]
+        self.user.write('config.yaml', CONFIG.replace('hdfs:///', 's3://b/') +
+                        f'parallelism.default: {parallelism}\n')
+        return ('advise', 'hourly.yaml', '--no-tune', '--rate', 'crash=1', '--rate',
+                'taskmanager-loss=0.5', '--period', '1h', '--slot-price', '0.05 usd/h')
+
+    def test_clear_added_time_counts_with_its_error(self):
+        words = (*self.advise_hourly(23), '--deadline', '15min')
+        month = self.user.json(*words)['month_with_lines']
+        margins = month['margins']
+        self.assertGreater(month['added_slot_time_ns'], margins['added_slot_time_ns'])
+        self.assertGreater(margins['added_slot_time_ns'], 100 * margins['lost_work_ns'])
+        self.assertAlmostEqual(margins['cost_nanousd'] / margins['added_slot_time_ns'] * 3600, 0.05,
+                               places=3)
+        self.assertAlmostEqual(margins['added_slot_time_ns'] / margins['delay_ns'], 24, delta=1)
+        screen = self.user.run(*words).stdout
+        self.assertIn('At your rates, the advice costs more', screen.partition('\n\n')[0])
+        table = re.search(r'(?m)^Per month.*Late.*Added.*\n(.+\n)+', screen)[0]
+        self.assertRegex(table, r'(?m)^Recommended .* ± [\d.]+$')
+        self.assertLessEqual(max(map(len, table.splitlines())), 80)
+
+    def test_the_price_does_not_depend_on_the_seed(self):
+        words = self.advise_hourly(24)
+        answers = [self.user.json(*words, '--seed', seed) for seed in range(1, 6)]
         durations = [[advice['no_failure'][case]['means']['makespan_ns']
                       for case in ('today', 'with_lines')] for advice in answers]
         self.assertTrue(any(after > before for before, after in durations), durations)

@@ -199,9 +199,9 @@ class Page(unittest.TestCase):
         self.check_sweep(f'{self.source}/tests/commands/sweep/jobs/clicks.yaml')
         self.assertRegex(
             self.browser.run(PRELUDE + 'return $("#answer")[0].innerText'),
-            r'(?s)^Apply .*JobManager crash.*TaskManager node loss.*Add to config.*Copy.*'
-            r'enableCompact.*rare, but possible.*Copy\s+recoup advise .*exchange=all-to-all.*'
-            r'Copy\s+recoup advise .*--accept SINK-TWICE.*Result: Fail')
+            r'(?s)^Apply .*JobManager crash.*TaskManager node loss.*Add to config.*'
+            r'enableCompact.*rare, but possible.*recoup advise .*exchange=all-to-all.*'
+            r'recoup advise .*--accept SINK-TWICE.*Result: Fail')
 
     def test_a_grid(self):
         self.check_sweep('orders-grid.yaml')

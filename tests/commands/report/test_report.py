@@ -357,6 +357,14 @@ class Report(unittest.TestCase):
         svg = result.stdout.decode()
         return re.findall(r' cell"[^>]*><title>([^<]*)', svg), Page(svg).text()
 
+    def test_equal_figures_have_no_different_costs(self):
+        self.call('sweep', f'{self.source}/docs/examples/daily.yaml', '--runs=10', '--db=steps.db')
+        screen = self.call('recommend', 'steps.db', '--verbose').stdout.decode()
+        # The buffer is chosen before the pause, whose step then finds a cheaper row.
+        self.assertRegex(screen, r'(?m)^  3 min unchanged .* costs-more$')
+        self.assertRegex(screen,
+                         r'(?m)^buffer-size\n.*\n  1 mb unchanged .* best\n.* equally-good$')
+
     def test_heat_map_of_stored_default_sweeps(self):
         for release, n, note in (('0.3.0', 18, 'fixes=applied'),
                                  ('0.5.0', 10, '18 of 28 cells are empty')):

@@ -67,8 +67,8 @@ RECOVERY_KEYS = [PAUSE, 'job-event.store.write-buffer.flush-interval',
 PLACES = '''return [...document.querySelectorAll("input, select, .controls button")]
     .map((control) => Math.round(control.getBoundingClientRect().top + scrollY))'''
 # Every position of the sliders and of the list, as the control's id and its value.
-POSITIONS = '''return [...document.querySelectorAll("input[type=range], select")].flatMap((control) =>
-    (control.options ? [...control.options].map((option) => option.value)
+POSITIONS = '''return [...document.querySelectorAll("input[type=range], select")]
+    .flatMap((control) => (control.options ? [...control.options].map((option) => option.value)
         : Array.from({length: Number(control.max) + 1}, (_, i) => String(i)))
     .map((value) => [control.id, value]))'''
 # Repaints the page and returns every text that is drawn.
@@ -385,7 +385,7 @@ class Play(unittest.TestCase):
 
     def test_controls_work_in_any_order(self):
         slide = ('const slider = [...document.querySelectorAll("label")].find((label) => '
-                 'label.textContent.includes("Snapshot pause")).control; slider.value = slider.max;'
+                 'label.textContent.includes("Snapshot")).control; slider.value = slider.max;'
                  'slider.dispatchEvent(new Event("input"))')
         toggle = 'document.getElementById("advised").click()'
         self.page('../docs/examples/daily')
@@ -404,7 +404,8 @@ class Play(unittest.TestCase):
                 self.assertEqual(self.browser.run(CLIPPED), [])
         self.change(slide)
         (command,) = self.code()
-        self.assertRegex(command, rf'^recoup sweep .*daily.yaml --vary .config.{PAUSE}=\d+ (min|h).$')
+        self.assertRegex(command,
+                         rf'^recoup sweep .*daily.yaml --vary .config.{PAUSE}=\d+ (min|h).$')
         subprocess.run([self.recoup, *shlex.split(command)[1:], '--dry-run'], check=True,
                        capture_output=True, cwd=self.source)
 
