@@ -150,6 +150,8 @@ void advise_monthly_add_table(const struct advise_input *input, const struct adv
 
 // --- sentences -----------------------------------------------------------------------------------
 
+#define NOTABLE_RISE 0.01 // in USD or hours per month
+
 struct rise {
     const char *unit;
     double unit_size;
@@ -185,7 +187,8 @@ void advise_monthly_add_warning(const struct advise_input *input, const char *su
     bool is_clear = false;
 
     for (const struct rise *r = rises; r < rises + sizeof(rises) / sizeof(rises[0]); r++) {
-        if (r->after > (1 + STATS_CLEAR_SHARE) * r->before && r->after / r->unit_size >= 0.001) {
+        if (r->after > (1 + STATS_CLEAR_SHARE) * r->before &&
+            r->after - r->before >= NOTABLE_RISE * r->unit_size) {
             util_text_format(&amounts, "%s%s %s instead of %s", amounts.size > 0 ? ", and " : "",
                              word_total(NULL, r->unit_size, r->after, (double)NAN).text, r->unit,
                              word_total(NULL, r->unit_size, r->before, (double)NAN).text);
