@@ -39,6 +39,7 @@ struct month_table {
     const struct util_style *style;
     bool has_total[ADVISE_TOTALS];
     size_t first_margin; // the columns before it have none
+    bool stacks_units;   // below the headings, which costs a line
 };
 
 // A rare failure must not read as one that cannot happen.
@@ -74,8 +75,7 @@ static void add_table(const struct month_table *table, enum document_length from
                       struct document *document)
 {
     const bool are_remedies = table->rows[0].condition != NULL;
-    // With one more column, the units need a line of their own.
-    const char *before_unit = table->has_total[ADVISE_TOTAL_ADDED_SLOT_NS] ? DOCUMENT_UNIT : " ";
+    const char *before_unit = table->stacks_units ? DOCUMENT_UNIT : " ";
     struct util_text text = {0};
     char alignment[N_COLUMNS + 3] = "l";
     size_t n = 1;
@@ -116,6 +116,22 @@ static bool fits(const struct month_table *table)
     return column <= TABLE_COLUMNS_MAX;
 }
 
+// The margins give way from the left, so that the price keeps its own longest.
+static void make_fit(struct month_table *table)
+{
+    size_t last = N_COLUMNS - 1;
+
+    while (!table->has_total[columns[last].total]) {
+        last--;
+    }
+    table->first_margin = last;
+    table->stacks_units = !fits(table) && table->has_total[ADVISE_TOTAL_ADDED_SLOT_NS];
+    table->first_margin = 0;
+    while (table->first_margin <= last && !fits(table)) {
+        table->first_margin++;
+    }
+}
+
 void advise_monthly_add_table(const struct advise_input *input, const struct advise_month_row *rows,
                               uint32_t n_rows, uint32_t n_shown, const struct util_style *style,
                               enum document_length from, struct document *document)
@@ -141,10 +157,7 @@ void advise_monthly_add_table(const struct advise_input *input, const struct adv
             !are_remedies &&
             totals[ADVISE_TOTAL_ADDED_SLOT_NS] > 0.01 * totals[ADVISE_TOTAL_LOST_NS];
     }
-    // The margins give way from the left, so that the price keeps its own longest.
-    while (table.first_margin < N_COLUMNS && !fits(&table)) {
-        table.first_margin++;
-    }
+    make_fit(&table);
     add_table(&table, from, document);
 }
 
