@@ -412,12 +412,33 @@ struct model_fault {
     int64_t longest_ns;    // with is_recorded: of its outages; 0 if it is no outage
 };
 
+// Which random starts the runs take.
+enum model_sampling {
+    MODEL_SAMPLING_PLAIN,    // any
+    MODEL_SAMPLING_WEIGHTED, // one that meets a failure
+    MODEL_SAMPLING_SPARED    // none: the history has no effect
+};
+
+// Of a schedule: one start. Otherwise one time of failure, with the quiet time before it.
+struct model_history_entry {
+    int64_t at_ns;
+    int64_t lead_ns; // from the start, or from the end of the previous failure, to the failure
+    int64_t outage_sum_ns; // the time in outages, up to the end of this one
+    int64_t lead_sum_ns;   // of entry i: the sum of the i + 1 shortest leads
+};
+
 struct model_history { // see faults/history.h
     bool has_start;    // some fault is recorded; otherwise all members are 0
     bool is_random;    // the seed decides where the job starts
-    int64_t start_ns;  // otherwise it starts here
+    enum model_sampling sampling;
+    int64_t start_ns;  // otherwise it starts here; of a schedule, the first start
+    int64_t every_ns;  // the period of a schedule, or 0
+    uint32_t n_starts; // of a schedule
     int64_t first_ns, last_ns;
     int64_t gap_ns; // the mean between two different times, in whole seconds
+    // Only weighted starts have them. Those of a schedule are sorted by their lead.
+    const struct model_history_entry *entries;
+    uint32_t n_entries;
 };
 
 // Whether `length` is the time for which the fault lasts.

@@ -53,6 +53,7 @@ struct model_faults {
     uint64_t number;        // waking: of the next event
     uint64_t first_number;  // taken when the run was set up
     uint64_t master_number; // taken when its first master became alive
+    int64_t start_ns, weight_nano; // of the job in its history, as in struct model_start
 };
 
 // Wakes the faults of a run without faults that is gone on with as one with faults: the world's

@@ -108,6 +108,8 @@ static bool is_known(enum model_metric_id id, const struct model_result *result,
         return result->jobmanager.heap_peak_bytes > 0;
     case MODEL_KNOWN_HISTORY:
         return result->history.has_start;
+    case MODEL_KNOWN_WEIGHT:
+        return result->history.is_weighted;
     case MODEL_KNOWN_NOT_ZERO:
         return compute(id, result, faultless_ns) != 0;
     case MODEL_KNOWN_ALWAYS:

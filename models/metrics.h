@@ -15,6 +15,7 @@ enum model_known {
     MODEL_KNOWN_FAULTLESS_END, // and that run finished
     MODEL_KNOWN_HEAP_MODEL,    // model_heap_applies
     MODEL_KNOWN_HISTORY,       // the job started within a failure history
+    MODEL_KNOWN_WEIGHT,        // at a weighted start
     MODEL_KNOWN_NOT_ZERO       // the result has 0 in place of a missing value
 };
 
@@ -179,6 +180,8 @@ enum model_known {
       "Where in the failure history the job started. A date counts from 1970.")                    \
     X(history_failures, NULL, COUNT, NEITHER, HISTORY, r->history.failures,                        \
       "Failures of the history that were injected.")                                               \
+    X(history_weight_nano, NULL, COUNT, NEITHER, WEIGHT, r->history.weight_nano,                   \
+      "The share of all starts that meet a failure of the history, in billionths.")                \
     X(job_wrong_output, NULL, COUNT, LOWER, ALWAYS, (uint32_t)model_has_wrong_output(r),           \
       "1 if the job finished with missing or duplicate rows, or if it failed or hung and left "    \
       "rows that a resubmission repeats. Otherwise 0.")

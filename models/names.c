@@ -75,5 +75,6 @@ void model_result_release(struct model_result *result)
     free(result->failovers);
     free(result->fired);
     free(result->findings);
+    free(result->history.spared);
     memset(result, 0, sizeof(*result));
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "models/outcome.h"
 
+#include <string.h>
+
 #include "sim/assert.h"
 
 #include "sim/banned.h"
@@ -43,6 +45,16 @@ const char *model_outcome_name(enum model_outcome outcome)
 {
     SIM_ASSERT(outcome < MODEL_OUTCOME_COUNT);
     return outcomes[outcome].name;
+}
+
+enum model_outcome model_outcome_named(const char *name)
+{
+    enum model_outcome outcome = 0;
+
+    while (outcome < MODEL_OUTCOME_COUNT && strcmp(name, model_outcome_name(outcome)) != 0) {
+        outcome++;
+    }
+    return outcome;
 }
 
 enum model_delay_rule model_outcome_delay_rule(enum model_outcome outcome)

@@ -39,6 +39,8 @@ enum model_outcome model_result_outcome(const struct model_result *result);
 bool model_has_wrong_output(const struct model_result *result);
 // Returns the name in the table.
 const char *model_outcome_name(enum model_outcome outcome);
+// Returns the outcome with such a name, or MODEL_OUTCOME_COUNT.
+enum model_outcome model_outcome_named(const char *name);
 // Returns how the effective delay of this outcome is computed.
 enum model_delay_rule model_outcome_delay_rule(enum model_outcome outcome);
 // Returns the effective delay of a run that lasted `duration_ns`. `faultless_ns` must be known.

@@ -36,6 +36,7 @@ struct model_prefix {
     bool watched;              // an observer saw them
     // Of the pair: how long the run without faults took, or the time that it was given.
     int64_t makespan_ns;
+    int64_t horizon_ns; // of the pair, as in struct model_run_options
 };
 
 // Saves the world, whose library's job is part of it, in its arena. 0 or SIM_ENOMEM, which leaves

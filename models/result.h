@@ -207,6 +207,13 @@ struct model_result {
         bool has_start;
         int64_t start_ns;
         uint64_t failures; // injections of the recorded faults
+        bool is_weighted;  // see faults/history.h
+        int64_t weight_nano;
+        // The metrics of the spared run by their id, with 0 for unknown ones. Only a weighted run
+        // that model_run_beside has made has them.
+        int64_t *spared;
+        uint32_t n_spared;
+        enum model_job_state spared_state;
     } history;
     struct model_finding *findings;
     uint32_t n_findings; // kept

@@ -30,6 +30,7 @@ struct model_run_options {
     bool without_faults;           // the fault-free twin of the run
     bool omits_fingerprint;        // it is then 0, which saves the time for hashing
     int64_t faultless_makespan_ns; // of that twin, for faults at a share of it; 0: not known
+    int64_t horizon_ns;            // of a weighted start (faults/history.h); 0: that makespan
     uint64_t tie_seed; // 0: ties as the contract says; else a seeded permutation of them
     // Asked every few thousand events; true ends the run early (the command line's SIGINT). May be
     // NULL.
@@ -87,7 +88,8 @@ uint64_t model_run_memory_floor(const struct model_config *config,
 struct model_run_options model_run_again(const struct model_config *config,
                                          const struct model_run_options *options);
 
-// Whether the time of a fault is a share of the fault-free makespan.
+// Whether the time of a fault depends on the fault-free makespan, as a share of it or through a
+// weighted start.
 bool model_needs_makespan(const struct model_config *config);
 
 #endif

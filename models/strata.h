@@ -13,7 +13,7 @@
 // Returns that quantile as a multiple of 2^-32. It is never 0, so 0 can mean "not stratified".
 uint32_t model_crash_position(uint64_t seed);
 
-// Returns the quantile of the run's start in a failure history, likewise. Its strata are those of
+// Returns the quantile of a plain start in a failure history, likewise. Its strata are those of
 // the crash in another order, so that an added crash is not early whenever the start is.
 // Statistics must treat such runs as not stratified: a failure is met from a small part of one
 // stratum, and neighbouring runs do not show how many starts fall into that part by chance.

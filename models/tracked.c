@@ -124,6 +124,7 @@ struct model_digest model_digest_setup(const struct model_config *config)
     copy.stages = NULL;
     copy.faults = NULL;
     copy.n_faults = 0;
+    memset(&copy.history, 0, sizeof(copy.history));
     copy.seed = 0;
     model_digest_add(&digest, &copy, sizeof(copy));
     return digest;
@@ -162,8 +163,18 @@ static void add_fault(struct model_digest *digest, const struct model_fault *ori
     model_digest_add(digest, &fault, sizeof(fault));
 }
 
+// The rest of a history follows from these and from its lists.
+static void add_history(struct model_digest *digest, const struct model_history *history)
+{
+    const int64_t numbers[] = {history->is_random, history->sampling, history->start_ns,
+                               history->every_ns};
+
+    model_digest_add(digest, numbers, sizeof(numbers));
+}
+
 void model_digest_faults(struct model_digest *digest, const struct model_config *config)
 {
+    add_history(digest, &config->history);
     for (uint32_t i = 0; i < config->n_faults; i++) {
         add_fault(digest, &config->faults[i]);
     }
@@ -173,6 +184,7 @@ void model_digest_faults(struct model_digest *digest, const struct model_config 
 // Any other one can count what happens, or is looked up by the storage.
 void model_digest_sleeping_faults(struct model_digest *digest, const struct model_config *config)
 {
+    add_history(digest, &config->history);
     for (uint32_t i = 0; i < config->n_faults; i++) {
         const struct model_fault *fault = &config->faults[i];
         const uint32_t traces[] = {fault->trigger, sim_law_draws(&fault->law)};

@@ -156,8 +156,9 @@ static int64_t find_rest_ns(struct model_world *w, uint32_t fault, uint64_t row,
     return lasts_ns > before_ns ? lasts_ns - before_ns : 0;
 }
 
-// Only the next time of a list is scheduled, because a list can have millions.
-static void arm_listed(struct model_world *w, uint32_t fault)
+// Only the next time of a list is scheduled, because a list can have millions. Returns false if
+// there is none.
+static bool arm_listed(struct model_world *w, uint32_t fault)
 {
     const struct model_fault *f = fault_of(w, fault);
     struct model_fault_state *s = state_of(w, fault);
@@ -165,18 +166,20 @@ static void arm_listed(struct model_world *w, uint32_t fault)
 
     SIM_ASSERT(f->trigger == MODEL_TRIGGER_AT_TIMES && f->law.kind == SIM_LAW_TRACE);
     do {
-        if (s->rows == f->law.count && f->is_recorded && w->config->history.is_random) {
+        if (s->rows == f->law.count && f->is_recorded &&
+            model_history_repeats(&w->config->history)) {
             s->rows = 0;
             s->shift_ns += model_history_period_ns(&w->config->history);
         }
         if (s->rows == f->law.count || w->ended) {
-            return;
+            return false;
         }
         at_ns = f->law.points[s->rows].value + s->shift_ns;
         s->rest_ns = at_ns < 0 ? find_rest_ns(w, fault, s->rows, -at_ns) : 0;
         s->rows++;
     } while (at_ns < 0 && s->rest_ns == 0);
     schedule(w, at_ns < 0 ? 0 : at_ns < SIM_LAW_MAX ? at_ns : SIM_LAW_MAX, fault, 0, NULL);
+    return true;
 }
 
 static void arm_first_listed(struct model_world *w, uint32_t fault)
@@ -186,16 +189,28 @@ static void arm_first_listed(struct model_world *w, uint32_t fault)
 
     if (f->is_recorded) {
         const struct model_history *history = &w->config->history;
-        int64_t start_ns = model_history_start_ns(w->config);
+        int64_t start_ns = w->faults.start_ns;
 
+        if (history->sampling == MODEL_SAMPLING_SPARED) {
+            return;
+        }
         // An outage that is under way began at most this long ago, perhaps in the previous period.
-        if (history->is_random && start_ns - f->longest_ns < history->first_ns) {
+        if (model_history_repeats(history) && start_ns - f->longest_ns < history->first_ns) {
             start_ns += f->longest_ns > 0 ? model_history_period_ns(history) : 0;
         }
         s->rows = model_history_find_row(f, start_ns - f->longest_ns);
         s->shift_ns = -start_ns;
     }
-    arm_listed(w, fault);
+    if (arm_listed(w, fault) || !f->is_recorded ||
+        w->config->history.sampling != MODEL_SAMPLING_WEIGHTED) {
+        return;
+    }
+    // The fault-free run has guessed its start, and must have taken the same numbers.
+    if (w->faults.waking) {
+        w->faults.number++;
+    } else {
+        (void)sim_queue_skip(&w->queue);
+    }
 }
 
 // The storage is always there, so the time counts from one injection to the next.
@@ -275,9 +290,27 @@ static int arm(struct model_world *w, uint32_t fault)
     return SIM_EINVAL;
 }
 
+// The fault-free run can only guess the horizon. That decides no more than when it saves its state.
+static void draw_start(struct model_world *w)
+{
+    const struct model_run_options *options = w->options;
+    struct model_start start;
+
+    model_history_draw(w->config,
+                       options->without_faults   ? prefix_expected_ns(w)
+                       : options->horizon_ns > 0 ? options->horizon_ns
+                                                 : options->faultless_makespan_ns,
+                       &start);
+    w->faults.start_ns = start.at_ns;
+    w->faults.weight_nano = start.weight_nano;
+}
+
 // All faults, as far as they do not wait for a master.
 static int arm_all(struct model_world *w)
 {
+    if (w->config->history.has_start) {
+        draw_start(w);
+    }
     for (uint32_t i = 0; i < w->config->n_faults; i++) {
         int error = arm(w, i);
 
@@ -714,7 +747,7 @@ void faults_event(struct model_world *w, uint32_t fault, uint64_t arg)
     }
     strike(w, fault, (uint32_t)arg);
     if (f->trigger == MODEL_TRIGGER_AT_TIMES) {
-        arm_listed(w, fault);
+        (void)arm_listed(w, fault);
     } else if (recurs(w, fault, MODEL_PROCESS_WORKER) && f->target == MODEL_TARGET_RANDOM) {
         arm_random(w, fault);
     } else if (recurs(w, fault, MODEL_PROCESS_STORAGE)) {
@@ -1034,7 +1067,9 @@ void faults_finish(struct model_world *w, struct model_result *result)
     result->n_fired = n;
     if (w->config->history.has_start && !w->options->without_faults) {
         result->history.has_start = true;
-        result->history.start_ns = model_history_start_ns(w->config);
+        result->history.start_ns = w->faults.start_ns;
+        result->history.is_weighted = w->config->history.sampling == MODEL_SAMPLING_WEIGHTED;
+        result->history.weight_nano = w->faults.weight_nano;
     }
     for (uint32_t i = 0; i < n; i++) {
         const struct model_fault_state *s = state_of(w, i);

@@ -5,22 +5,40 @@
 // The lists do not tell when their recording began and ended. For random starts, the history
 // therefore repeats one mean gap after its last time. Every recorded failure is then equally likely
 // to be met, however long the job takes, and a start does not depend on any setting.
+//
+// Real failures are rare, so a weighted run starts only where it meets one. Its weight is the share
+// of such starts. From all others, it would be its *spared run*: that with the same seed and
+// without the history. A start meets a failure if that comes before the *horizon*, the duration of
+// the spared run, so the two runs together are exact for their seed.
 #ifndef RECOUP_MODELS_FAULTS_HISTORY_H
 #define RECOUP_MODELS_FAULTS_HISTORY_H
 
 #include "models/config.h"
 
+struct model_start {
+    int64_t at_ns;       // in the history
+    int64_t weight_nano; // of a weighted start; 0 if no start meets a failure
+};
+
 // Sets the first and last time and the mean gap. There must be a recorded fault.
 void model_history_measure(struct model_config *config);
-// The time after which a history with random starts repeats.
+// Whether the history repeats, which it does for random starts without a schedule.
+bool model_history_repeats(const struct model_history *history);
+// The time after which it does.
 int64_t model_history_period_ns(const struct model_history *history);
-// Where in the history the run with the config's seed starts.
-int64_t model_history_start_ns(const struct model_config *config);
 // When its last failure is over.
 int64_t model_history_end_ns(const struct model_config *config);
-// The part of the period in which the start of a job of this duration leads to a failure, or falls
-// into an outage.
-int64_t model_history_exposure_ns(const struct model_config *config, int64_t duration_ns);
+// Whether all faults belong to the history, so that the spared run is the fault-free one.
+bool model_history_is_alone(const struct model_config *config);
+// Writes the entries in the order of time, without `lead_sum_ns`, and returns their number. There
+// must be room for each start of a schedule, or else for each row of all lists.
+uint32_t model_history_list_entries(const struct model_config *config,
+                                    struct model_history_entry *entries);
+// Where the run with the config's seed starts unless it is weighted.
+int64_t model_history_plain_start_ns(const struct model_config *config);
+// Draws the start of the run with the config's seed. Only a weighted one depends on the horizon.
+void model_history_draw(const struct model_config *config, int64_t horizon_ns,
+                        struct model_start *start);
 // The first row of a recorded fault that is not before a time, or the number of its rows.
 uint32_t model_history_find_row(const struct model_fault *fault, int64_t time_ns);
 

@@ -8,6 +8,7 @@
 #include "database/query.h"
 #include "database/source_digest.h"
 #include "util/allocate.h"
+#include "util/json.h"
 
 // The columns of `cell_run`, which continue with the costs.
 enum {
@@ -20,7 +21,14 @@ enum {
     FLAGS, // several
     DAMAGED = FLAGS + 6,
     BUSY,
-    FIRST_COST
+    FIRST_COST,
+    WEIGHT = FIRST_COST + RUN_COST_COUNT,
+    SPARED,
+    // What a query adds from that column.
+    SPARED_OUTCOME,
+    SPARED_WRONG_OUTPUT,
+    SPARED_FAILOVER,
+    FIRST_SPARED_COST
 };
 
 void database_cells_schema(struct util_text *sql)
@@ -40,7 +48,8 @@ void database_cells_schema(struct util_text *sql)
     for (enum run_cost cost = 0; cost < RUN_COST_COUNT; cost++) {
         util_text_format(sql, ", %s INTEGER", run_cost_name(cost));
     }
-    util_text_add(sql, ", PRIMARY KEY(cell_id, replication)) STRICT, WITHOUT ROWID;\n");
+    util_text_add(sql, ", weight REAL NOT NULL, spared TEXT, PRIMARY KEY(cell_id, replication)) "
+                       "STRICT, WITHOUT ROWID;\n");
 }
 
 size_t database_runs_size(uint64_t n)
@@ -66,8 +75,28 @@ int64_t database_cell_id(const char *scenario, const char *variant, const char *
     return (int64_t)(database_key_bits(key) >> 1);
 }
 
+static void write_spared(const struct run_observation *run, struct util_text *text)
+{
+    struct util_json json;
+
+    util_json_init(&json, text);
+    util_json_object(&json);
+    util_json_put_string(&json, "outcome", model_outcome_name(run->spared.outcome));
+    util_json_put_u64(&json, "wrong_output", run->spared.has_wrong_output);
+    util_json_put_u64(&json, "has_failover", run->spared.has_failover);
+    for (enum run_cost cost = 0; cost < RUN_COST_COUNT; cost++) {
+        util_json_put_i64(&json, run_cost_name(cost), run->spared.costs[cost]);
+    }
+    util_json_end_object(&json);
+}
+
 static void write_run(struct database_statement *s, const struct run_observation *run)
 {
+    struct util_text spared = {0};
+
+    if (run->is_weighted) {
+        write_spared(run, &spared);
+    }
     DATABASE_BIND(s, run->seed, run->position, model_outcome_name(run->outcome),
                   model_root_cause_name(run->cause));
     DATABASE_BIND(s, run->is_cut_early, run->has_wrong_output, run->lacks_rows, run->is_hit,
@@ -77,7 +106,8 @@ static void write_run(struct database_statement *s, const struct run_observation
         DATABASE_BIND(s, database_optional(run->has_cost[cost] || cost == RUN_COST_MAKESPAN,
                                            run->costs[cost]));
     }
-    database_statement_execute(s);
+    DATABASE_EXECUTE(s, 1 - run->spared.share, run->is_weighted ? util_text_string(&spared) : NULL);
+    util_text_release(&spared);
 }
 
 void database_cell_write(struct database *database, const struct database_cell_entry *cell)
@@ -90,7 +120,7 @@ void database_cell_write(struct database *database, const struct database_cell_e
                    cell->runs->cell, cell->job, cell->options, cell->failure, cell->runs->n,
                    database_source_digest());
     util_text_add(&sql, "INSERT OR REPLACE INTO cell_run VALUES(?");
-    util_text_repeat(&sql, ", ?", FIRST_COST + RUN_COST_COUNT - 1);
+    util_text_repeat(&sql, ", ?", SPARED);
     util_text_add(&sql, ")");
     struct database_statement s = DATABASE_PREPARE(database, util_text_string(&sql));
 
@@ -100,6 +130,32 @@ void database_cell_write(struct database *database, const struct database_cell_e
     }
     (void)database_statement_release(&s);
     util_text_release(&sql);
+}
+
+static void select_runs(struct util_text *sql)
+{
+    util_text_add(sql, "SELECT *, " DATABASE_SPARED_SQL("outcome"));
+    util_text_add(sql, ", " DATABASE_SPARED_SQL("wrong_output"));
+    util_text_add(sql, ", " DATABASE_SPARED_SQL("has_failover"));
+    for (enum run_cost cost = 0; cost < RUN_COST_COUNT; cost++) {
+        util_text_format(sql, ", " DATABASE_SPARED_SQL("%s"), run_cost_name(cost));
+    }
+    util_text_add(sql, " FROM cell_run WHERE cell_id = ? ORDER BY replication LIMIT ?");
+}
+
+// Returns false if the row is damaged.
+static bool read_spared(sqlite3_stmt *row, struct run_observation *run)
+{
+    run->is_weighted = true;
+    run->spared.share = 1 - sqlite3_column_double(row, WEIGHT);
+    run->spared.outcome = model_outcome_named(database_column_text(row, SPARED_OUTCOME));
+    run->spared.has_wrong_output = sqlite3_column_int(row, SPARED_WRONG_OUTPUT) != 0;
+    run->spared.has_failover = sqlite3_column_int(row, SPARED_FAILOVER) != 0;
+    for (int cost = 0; cost < RUN_COST_COUNT; cost++) {
+        run->spared.costs[cost] = sqlite3_column_int64(row, FIRST_SPARED_COST + cost);
+    }
+    return run->spared.outcome < MODEL_OUTCOME_COUNT && run->spared.share >= 0 &&
+           run->spared.share <= 1;
 }
 
 static bool read_run(sqlite3_stmt *row, struct run_observation *run)
@@ -113,10 +169,7 @@ static bool read_run(sqlite3_stmt *row, struct run_observation *run)
                                  .cause = model_root_cause_named(database_column_text(row, CAUSE)),
                                  .damaged = (uint32_t)sqlite3_column_int64(row, DAMAGED),
                                  .busy_ns = sqlite3_column_int64(row, BUSY)};
-    while (run->outcome < MODEL_OUTCOME_COUNT &&
-           strcmp(model_outcome_name(run->outcome), database_column_text(row, OUTCOME)) != 0) {
-        run->outcome++;
-    }
+    run->outcome = model_outcome_named(database_column_text(row, OUTCOME));
     for (int column = FLAGS; column < DAMAGED; column++) {
         *flags[column - FLAGS] = sqlite3_column_int(row, column) != 0;
     }
@@ -125,7 +178,8 @@ static bool read_run(sqlite3_stmt *row, struct run_observation *run)
         run->costs[cost] = sqlite3_column_int64(row, FIRST_COST + cost);
     }
     run_censor(run);
-    return run->outcome < MODEL_OUTCOME_COUNT;
+    return run->outcome < MODEL_OUTCOME_COUNT &&
+           (sqlite3_column_type(row, SPARED) == SQLITE_NULL || read_spared(row, run));
 }
 
 struct database_runs *database_cell_read(struct database *database, int64_t id, uint32_t limit)
@@ -142,8 +196,12 @@ struct database_runs *database_cell_read(struct database *database, int64_t id, 
     }
     const uint64_t n = (uint64_t)stored - 1;
     struct database_runs *runs = util_calloc(1, database_runs_size(n));
-    struct database_statement s = DATABASE_PREPARE(
-        database, "SELECT * FROM cell_run WHERE cell_id = ? ORDER BY replication LIMIT ?", id, n);
+    struct util_text sql = {0};
+
+    select_runs(&sql);
+    struct database_statement s = DATABASE_PREPARE(database, util_text_string(&sql), id, n);
+
+    util_text_release(&sql);
 
     runs->cell = id;
     while (database_statement_row(&s) &&

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "experiment/run/history.h"
 #include "hazards/keys.h"
 #include "loader/flink_keys.h"
 #include "loader/flink_keys.h"
@@ -60,21 +59,6 @@ static const char *label_of(const struct scenario_sweep *sweep, uint32_t point)
     return point != SCENARIO_SWEEP_NO_POINT ? sweep->points[point].label : NULL;
 }
 
-// A database has only the digest of a failure history, so no reader can derive this count. A point
-// that no longer loads is reported when it runs.
-static uint32_t count_history_runs(const struct scenario_sweep *sweep)
-{
-    const uint32_t point = sweep->fixed_point != SCENARIO_SWEEP_NO_POINT ? sweep->fixed_point : 0;
-    struct scenario scenario;
-    const uint32_t runs =
-        scenario_point_load(sweep, &sweep->points[point], 1, &scenario) == SCENARIO_OK
-            ? run_history_runs(&scenario)
-            : 0;
-
-    scenario_release(&scenario);
-    return runs;
-}
-
 int64_t database_sweep_accepted_causes(const struct scenario_sweep *sweep)
 {
     struct scenario scenario = {0};
@@ -89,7 +73,6 @@ int64_t database_sweep_accepted_causes(const struct scenario_sweep *sweep)
 
 static void define_origin(const struct scenario_sweep *sweep, struct util_json *json)
 {
-    const uint32_t history_runs = sweep->n_points > 0 ? count_history_runs(sweep) : 0;
     const int64_t accepted_causes = database_sweep_accepted_causes(sweep);
 
     util_json_object(json);
@@ -107,9 +90,6 @@ static void define_origin(const struct scenario_sweep *sweep, struct util_json *
     }
     if (sweep->is_advised) {
         util_json_put_bool(json, "advised", true);
-    }
-    if (history_runs > 0) {
-        util_json_put_u64(json, "history_runs", history_runs);
     }
     if (sweep->changes_faults) {
         util_json_put_u64(json, "replaced_faults", sweep->n_replaced_faults);

@@ -18,7 +18,7 @@
 #include "util/allocate.h"
 #include "util/secrets.h"
 
-_Static_assert(RUN_COLUMN_COUNT == 58 && DATABASE_VERSION == 15,
+_Static_assert(RUN_COLUMN_COUNT == 59 && DATABASE_VERSION == 15,
                "Stored databases get a new column only with a new version. Raise "
                "DATABASE_VERSION in database.h, and then update both numbers here.");
 
@@ -271,11 +271,13 @@ static void from_version_13(struct database *database)
 }
 
 // Version 14 kept the runs of the advice as blobs in `trial`. No other build can use those, and the
-// table stays as it is.
+// table stays as it is. Its runs had no weights.
 static void from_version_14(struct database *database)
 {
     struct util_text sql = {0};
 
+    add_missing_columns(database);
+    database_schema_weights(&sql);
     database_cells_schema(&sql);
     database_script_text(database, &sql);
 }

@@ -123,6 +123,13 @@ void database_schema_causes(struct util_text *sql)
                        "ALTER TABLE finding ADD COLUMN rule TEXT;\n");
 }
 
+void database_schema_weights(struct util_text *sql)
+{
+    util_text_add(sql, "ALTER TABLE run ADD COLUMN spared TEXT;"
+                       "ALTER TABLE run ADD COLUMN weight REAL AS"
+                       " (coalesce(history_weight_nano / 1e9, 1.0)) VIRTUAL;\n");
+}
+
 static void schema_details(struct util_text *sql)
 {
     util_text_add(
@@ -305,5 +312,6 @@ void database_schema(struct util_text *sql)
     database_schema_digests(sql);
     database_schema_claims(sql);
     database_schema_recommendations(sql);
+    database_schema_weights(sql);
     database_cells_schema(sql);
 }

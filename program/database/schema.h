@@ -17,6 +17,8 @@ void database_schema_summary(struct util_text *sql);
 void database_schema_outcomes(struct util_text *sql);
 // Adds the columns for the causes of bad outcomes and violations.
 void database_schema_causes(struct util_text *sql);
+// The weight of a run, and the figures of its spared run.
+void database_schema_weights(struct util_text *sql);
 // The table point_role.
 void database_schema_roles(struct util_text *sql);
 // Its columns for the change in lost work.

@@ -22,6 +22,18 @@ void database_metric_sql(const struct model_metric *metric, struct util_text *sq
     }
 }
 
+void database_spared_metric_sql(const struct model_metric *metric, struct util_text *sql)
+{
+    if (metric->id == MODEL_METRIC_job_delay_ns) {
+        util_text_add(sql, "iif(" DATABASE_SPARED_SQL("outcome") " = 'failed', ");
+        util_text_add(sql, DATABASE_SPARED_SQL("effective_delay_ns") ", ");
+        util_text_add(sql, DATABASE_SPARED_SQL("job_delay_ns") ")");
+    } else {
+        util_text_format(sql, DATABASE_SPARED_SQL("%s"),
+                         metric->column != NULL ? metric->column : metric->name);
+    }
+}
+
 void database_statement_init(struct database_statement *s, sqlite3 *connection, const char *sql)
 {
     *s = (struct database_statement){.next = 1};

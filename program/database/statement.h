@@ -15,6 +15,12 @@ struct model_metric;
 
 // The value of a metric in a query over table `run`.
 void database_metric_sql(const struct model_metric *metric, struct util_text *sql);
+// The same for the run's spared run. It is 0 without one.
+void database_spared_metric_sql(const struct model_metric *metric, struct util_text *sql);
+
+// A figure of the spared run of a row of `run` or `cell_run`, and the mean per start of a column.
+#define DATABASE_SPARED_SQL(name) "coalesce(json_extract(spared, '$.\"" name "\"'), 0)"
+#define DATABASE_MEAN_SQL(name) "(weight * " name " + (1 - weight) * " DATABASE_SPARED_SQL(name) ")"
 
 struct database_statement {
     sqlite3_stmt *statement;

@@ -109,7 +109,7 @@ static void add_settings(struct database *database, struct util_text *columns,
         " SELECT iif(title IN ('sweep', 'failure', 'runs', 'failed', 'wrong_output',"
         "  'lost_slot_hours',"
         "  'delay_min', 'bytes_written', 'requests', 'is_current', 'is_recommended', "
-        "  'point_id', 'lost_change_percent'), 'axis_', '')"
+        "  'point_id', 'lost_change_percent', 'weight'), 'axis_', '')"
         " || title || iif(k > 1, '_' || k, ''), group_concat(id)"
         " FROM ranked GROUP BY title, k ORDER BY min(id)");
     while (database_statement_row(&s)) {
@@ -129,6 +129,12 @@ static void add_settings(struct database *database, struct util_text *columns,
     }
     database_statement_release(&s);
 }
+
+#define LOST_WORK_SQL DATABASE_MEAN_SQL("job_lost_work_ns")
+#define DELAY_SQL DATABASE_MEAN_SQL("effective_delay_ns")
+#define BYTES_SQL DATABASE_MEAN_SQL("io_event_store_bytes")
+#define CELL_LOST_WORK_SQL DATABASE_MEAN_SQL("lost_work_ns")
+#define CELL_REQUESTS_SQL DATABASE_MEAN_SQL("io_requests")
 
 // The stored answers that still describe their sweep. The format takes today's rule.
 #define ANSWERS_SQL                                                                                \
@@ -156,9 +162,10 @@ static void define_advice(struct util_text *sql)
         "CREATE VIEW v_advice_failure AS"
         "  SELECT sweep, choice, options, verdict, is_recommended, failure, count(*) AS runs,"
         "    sum(outcome IN ('failed', 'hung')) AS failed, sum(wrong_output) AS wrong_output,"
-        "    avg(lost_work_ns) / 3.6e12 AS lost_slot_hours,"
-        "    avg(effective_delay_ns) / 6e10 AS delay_min,"
-        "    avg(io_event_store_bytes) AS bytes_written, avg(io_requests) AS requests"
+        "    avg(" CELL_LOST_WORK_SQL ") / 3.6e12 AS lost_slot_hours,"
+        "    avg(" DELAY_SQL ") / 6e10 AS delay_min,"
+        "    avg(" BYTES_SQL ") AS bytes_written, avg(" CELL_REQUESTS_SQL ") AS requests,"
+        "    avg(weight) AS weight"
         "  FROM v_advice_run GROUP BY sweep, choice, failure;\n"
         "CREATE VIEW v_advice AS"
         "  SELECT sweep, choice, max(options) FILTER (WHERE failure = 'none') AS options, verdict,"
@@ -184,8 +191,8 @@ static void define_settings(struct util_text *sql, const char *columns, const ch
         "  SELECT sweep.name AS sweep%s, point_role.failure, count(*) AS runs,"
         "    sum(state <> 'FINISHED') AS failed, sum(" DATABASE_WRONG_OUTPUT_SQL
         ") AS wrong_output,"
-        "    avg(job_lost_work_ns) / 3.6e12 AS lost_slot_hours,"
-        "    avg(effective_delay_ns) / 6e10 AS delay_min,"
+        "    avg(" LOST_WORK_SQL ") / 3.6e12 AS lost_slot_hours,"
+        "    avg(" DELAY_SQL ") / 6e10 AS delay_min,"
         "    avg(coalesce(io_faultless_event_store_bytes, io_event_store_bytes)) AS bytes_written,"
         "    avg(coalesce(io_faultless_server_requests, " DATABASE_REQUESTS_SQL ")) AS requests,"
         "    point_role.is_current, is_recommended, point.id AS point_id, lost_change_percent,"
@@ -195,7 +202,8 @@ static void define_settings(struct util_text *sql, const char *columns, const ch
         "    avg(io_faultless_server_requests) AS faultless_requests,"
         "    lost_change_state, is_on_front,"
         // The advice of an earlier rule can be harmful.
-        "    iif(sweep.selection <> %u, 'none', point_role.status) AS status"
+        "    iif(sweep.selection <> %u, 'none', point_role.status) AS status,"
+        "    avg(weight) AS weight"
         "  FROM point JOIN sweep ON sweep.id = point.sweep_id JOIN run ON run.point_id = point.id"
         "  LEFT JOIN point_origin ON point_origin.point_id = point.id"
         "  LEFT JOIN point_role ON point_role.point_id = point.id GROUP BY point.id",
@@ -205,7 +213,8 @@ static void define_settings(struct util_text *sql, const char *columns, const ch
         "  UNION ALL SELECT sweep.name%s, a.failure, a.runs, a.failed, a.wrong_output,"
         "    a.lost_slot_hours, a.delay_min, usual.bytes_written, usual.requests, 0, 1, NULL,"
         "    NULL, NULL, NULL, 'recommended', 'the advice has other options than any point', 0,"
-        "    condition_label, usual.bytes_written, usual.requests, NULL, NULL, point_role.status"
+        "    condition_label, usual.bytes_written, usual.requests, NULL, NULL, point_role.status,"
+        "    a.weight"
         "  FROM sweep JOIN (" ANSWERS_SQL ") AS answer ON answer.sweep = sweep.name"
         "  JOIN point ON sweep_id = sweep.id AND label = json_extract(content, '$.similar_point')"
         "  JOIN point_origin ON point_origin.point_id = point.id"

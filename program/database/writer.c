@@ -6,7 +6,9 @@
 #include "database/parts.h"
 #include "database/query.h"
 #include "database/source_digest.h"
+#include "experiment/run/cost.h"
 #include "models/version.h"
+#include "util/json.h"
 
 #define RUN_SCHEMA 1
 
@@ -21,8 +23,8 @@ static void run_insert_sql(struct util_text *sql)
     for (uint32_t i = 0; i < RUN_COLUMN_COUNT; i++) {
         util_text_format(sql, ", %s", run_column(i)->name);
     }
-    util_text_add(sql, ", job_cause_name, job_cause_event, job_cause_at_ns) VALUES(?");
-    util_text_repeat(sql, ", ?", 14 + 6 + RUN_COLUMN_COUNT + 3);
+    util_text_add(sql, ", job_cause_name, job_cause_event, job_cause_at_ns, spared) VALUES(?");
+    util_text_repeat(sql, ", ?", 14 + 6 + RUN_COLUMN_COUNT + 4);
     util_text_add(sql, ")");
 }
 
@@ -71,6 +73,25 @@ static void bind_run(struct database_statement *s, const char *version,
                   model_incident_name(facts->diagnosis.incident),
                   database_optional(facts->diagnosis.incident != MODEL_INCIDENT_NONE,
                                     facts->diagnosis.at_ns));
+}
+
+// Most figures of a spared run are 0, and these are omitted.
+static void write_spared(const struct run_record *record, struct util_text *text)
+{
+    struct util_json json;
+
+    util_json_init(&json, text);
+    util_json_object(&json);
+    util_json_put_string(&json, "outcome", model_outcome_name(run_record_spared_outcome(record)));
+    for (uint32_t id = 0; id < record->facts.n_spared; id++) {
+        const struct model_metric *metric = model_metric(id);
+        const char *name = metric->column != NULL ? metric->column : metric->name;
+
+        if (name != NULL && record->spared[id] != 0) {
+            util_json_put_i64(&json, name, record->spared[id]);
+        }
+    }
+    util_json_end_object(&json);
 }
 
 static void add_lost_work(struct database_statement *s, const struct run_record *record, int64_t id)
@@ -132,8 +153,14 @@ int database_writer_add(struct database_writer *writer, const struct run_record 
                         const struct database_place *place,
                         const struct database_execution *execution)
 {
+    struct util_text spared = {0};
+
+    if (record->facts.n_spared > 0) {
+        write_spared(record, &spared);
+    }
     bind_run(&writer->run, writer->version, &record->facts, place);
-    database_statement_execute(&writer->run);
+    DATABASE_EXECUTE(&writer->run, spared.size > 0 ? util_text_string(&spared) : NULL);
+    util_text_release(&spared);
     int64_t id = sqlite3_last_insert_rowid(writer->database->connection);
     add_lost_work(&writer->lost, record, id);
     add_failovers(&writer->failover, record, id);

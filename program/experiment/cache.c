@@ -110,6 +110,7 @@ static size_t write_entry(struct entry *entry, unsigned char *out)
     at = put(out, at, r->failovers, r->n_failovers * sizeof(*r->failovers));
     at = put(out, at, r->fired, r->n_fired * sizeof(*r->fired));
     at = put(out, at, r->findings, r->n_findings * sizeof(*r->findings));
+    at = put(out, at, r->history.spared, r->history.n_spared * sizeof(*r->history.spared));
     entry->n_losses = 0;
     for (uint32_t i = 0; i < r->n_stages * MODEL_CAUSE_COUNT; i++) {
         if (r->lost[i].attempts != 0 || r->lost[i].ns != 0) {
@@ -158,6 +159,7 @@ static void read_entry(const struct entry *entry, struct model_result *r)
     r->failovers = take(&in, r->n_failovers * sizeof(*r->failovers));
     r->fired = take(&in, r->n_fired * sizeof(*r->fired));
     r->findings = take(&in, r->n_findings * sizeof(*r->findings));
+    r->history.spared = take(&in, r->history.n_spared * sizeof(*r->history.spared));
     r->lost = util_calloc((size_t)r->n_stages * MODEL_CAUSE_COUNT, sizeof(*r->lost));
     for (uint32_t i = 0; i < entry->n_losses; i++) {
         struct loss loss;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "experiment/design.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/assert.h"
@@ -10,9 +11,20 @@ static int load_cell(const struct experiment_design *experiment, uint32_t index,
                      struct scenario *scenario)
 {
     struct scenario_overrides overrides = *experiment->overrides;
+    const char **sets = util_calloc((size_t)experiment->n_sets + 1, sizeof(*sets));
+    uint32_t n_sets = experiment->n_sets;
+
     overrides.failure = &experiment->failures[index];
-    return scenario_load_with(scenario, experiment->path, &overrides, experiment->sets,
-                              experiment->n_sets);
+    for (uint32_t i = 0; i < n_sets; i++) {
+        sets[i] = experiment->sets[i];
+    }
+    sets[n_sets] = overrides.failure->type == SCENARIO_FAILURE_SCENARIO ? experiment->own_set
+                                                                        : experiment->type_set;
+    n_sets += sets[n_sets] != NULL;
+    const int status = scenario_load_with(scenario, experiment->path, &overrides, sets, n_sets);
+
+    free((void *)sets);
+    return status;
 }
 
 // Loading a scenario takes about as long as simulating it. A sequence therefore copies the faults

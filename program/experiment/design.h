@@ -28,6 +28,8 @@ struct experiment_design {   // everything is borrowed
     const struct scenario_overrides *overrides;
     const char *const *sets; // the variant, as overrides that follow those
     uint32_t n_sets;
+    // A last override for the scenario's own faults, and one for all other failures. May be NULL.
+    const char *own_set, *type_set;
     const struct scenario_failure *failures; // one for each cell
     uint32_t n_failures;
     uint32_t runs; // of each cell

@@ -158,7 +158,8 @@ static bool keep(void *context, uint64_t item, struct experiment_run *run)
     const uint32_t replication = experiment_item_replication(item);
     struct experiment_run *kept = &many->runs[(uint64_t)index * many->n_seeds + replication];
 
-    if (many->is_stratified && !many->cases[index].scenario.config.history.has_start) {
+    if (many->is_stratified &&
+        (!many->cases[index].scenario.config.history.has_start || run->record.facts.n_spared > 0)) {
         run->record.position = model_crash_position(many->seeds[replication]);
     }
     run->twin = kept->twin;

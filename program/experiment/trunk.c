@@ -172,7 +172,9 @@ static int find_twin(const struct run *run, struct model_result *twin)
 {
     const struct experiment_twin *given = &run->request->twin;
 
-    if (given->is_known) {
+    // A weighted run needs all figures of its twin.
+    if (given->is_known &&
+        run->request->scenario->config.history.sampling != MODEL_SAMPLING_WEIGHTED) {
         *twin = (struct model_result){.state = MODEL_JOB_FINISHED,
                                       .makespan_ns = given->makespan_ns,
                                       .faultless_io = given->io};

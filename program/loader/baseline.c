@@ -692,6 +692,8 @@ static void read_comments(struct reader *r)
 
 // --- all versions --------------------------------------------------------------------------------
 
+#define MODEL_OF_WEIGHTS 18u // the first that weighted the starts in a history
+
 enum { SINGLE = 1, STATISTICAL = 2, BOTH = 3 };
 
 // A file must have exactly the keys of its kind and version. Only the digest is optional.
@@ -757,6 +759,7 @@ static void read_baseline(struct reader *r, const struct scenario_node *root)
         return;
     }
     baseline->model = format == 1 ? 1 : read_count(r, root, "model");
+    baseline->has_plain_starts = baseline->model < MODEL_OF_WEIGHTS;
     baseline->name = scalar(r, root, "baseline");
     baseline->recoup = scalar(r, root, "recoup");
     baseline->source_digest = scalar(r, root, "source-digest");

@@ -366,14 +366,18 @@ int scenario_parse_with_failure(struct scenario *scenario, const char *file, con
     bool changes = scenario_failure_changes(scenario, overrides->failure);
     uint32_t n_replaced = scenario->config.n_faults - scenario_count_kept_faults(scenario);
     bool discards_override = scenario_failure_replaces_override(scenario);
+    // The runs of a failure type must not all meet the history too.
+    const struct model_history *history = &scenario->config.history;
+    const uint32_t n_sets =
+        history->is_random && history->sampling != MODEL_SAMPLING_SPARED ? 2 : 1;
     struct util_text set = {0};
     util_text_add(&set, "faults=");
     scenario_failure_faults(scenario, overrides->failure, &set);
     scenario_release(scenario);
-    const char *faults = util_text_string(&set);
-    const char **joined = join_sets(overrides, &faults, 1);
+    const char *const sets[] = {util_text_string(&set), SCENARIO_PLAIN_STARTS};
+    const char **joined = join_sets(overrides, sets, n_sets);
     all.sets = joined;
-    all.n_sets++;
+    all.n_sets += n_sets;
     all.n_faults = 0;
     status = joined != NULL ? scenario_load_counted(scenario, file, text, size, &all, 0, NULL)
                             : SCENARIO_ENOMEM;

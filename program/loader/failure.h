@@ -41,6 +41,10 @@ struct scenario_failure_info {
     const char *action, *process; // its fault: "kill" and "master"
 };
 
+// Overrides that select the starts in a failure history.
+#define SCENARIO_PLAIN_STARTS "history-sampling=plain"
+#define SCENARIO_SPARED_STARTS "history-sampling=spared"
+
 struct scenario_failure {
     enum scenario_failure_type type;
     int64_t pause_ns; // of PAUSED; 0: SCENARIO_ASSUMED_PAUSE_NS

@@ -129,6 +129,7 @@ struct scenario_draft {
     uint32_t version;
     const char *name, *about, *base, *config_file;
     int preset, profile;
+    int sampling;                      // history-sampling, when given
     bool standby;                      // Flink's configuration asks for several JobManagers
     bool has_default_bound;            // no option bounds the adaptive parallelism
     int ha_type;                       // high-availability.type, when given

@@ -74,11 +74,17 @@ static const struct scenario_option rows[] = {
      "The probabilities of races in Flink. The defaults rest on few real runs.", NULL},
     {SCENARIO_SECTION_ROOT, "faults", SCENARIO_LIST, NULL, 0, 0, NULL, 0, NONE, NONE,
      "The faults to inject.", NULL},
-    {SCENARIO_SECTION_ROOT, "history-start", SCENARIO_SPECIAL, "random, a time or a date", 0, 0,
-     NULL, 0, NONE, NONE,
+    {SCENARIO_SECTION_ROOT, "history-start", SCENARIO_SPECIAL, "random, a time, a date or a map", 0,
+     0, NULL, 0, NONE, NONE,
      "Where the job starts in a failure history, which consists of the faults whose `at` is a list "
-     "or a trace. Without it, their times count from the job's start, and a trace must not outlast "
-     "the job.",
+     "or a trace. `{first: DATE, every: 1 d}` is a schedule. Without it, their times count from "
+     "the job's start, and a trace must not outlast the job.",
+     NULL},
+    {SCENARIO_SECTION_ROOT, "history-sampling", SCENARIO_CHOICE, SCENARIO_SAMPLINGS, 0, 0, NULL, 0,
+     DRAFT(sampling), NONE,
+     "Which random or scheduled starts are simulated. weighted: those that meet a failure. plain: "
+     "all. spared: those that meet none. The default is weighted, or plain if another fault fails "
+     "a process at a time `at`.",
      NULL},
     {SCENARIO_SECTION_ROOT, "expect", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
      "The expected result. By default, the job must finish with the right output. With only "

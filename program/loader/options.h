@@ -127,6 +127,7 @@ int scenario_list_metrics(FILE *out, enum scenario_format format);
 
 // The two first are enum recoup_profile; a version of Flink differs from 1.20 by its keys alone.
 #define SCENARIO_PROFILES "flink-1.20|hardened|flink-2.0|flink-2.1|flink-2.2|flink-2.3"
+#define SCENARIO_SAMPLINGS "plain|weighted|spared" // enum model_sampling
 #define SCENARIO_PRESETS "kubernetes|kubernetes-standby|yarn-zookeeper|standalone-zookeeper"
 #define SCENARIO_REPLICAS_KEY "kubernetes.jobmanager.replicas"
 

@@ -162,12 +162,6 @@ int64_t advice_period_ns(const struct advice *advice)
                         : (advice_duration_ns(advice) / ASSUMED_PERIOD_NS + 1) * ASSUMED_PERIOD_NS;
 }
 
-bool advice_lacks_history_runs(const struct advice *advice)
-{
-    return advise_has_history(&advice->job) &&
-           advice->runs[SCENARIO_FAILURE_SCENARIO] < advice->job.history_runs;
-}
-
 struct advise_monthly advice_estimate_month(struct advice *advice,
                                             const struct advise_variant *variant)
 {
@@ -183,7 +177,7 @@ struct advise_monthly advice_estimate_month(struct advice *advice,
     sampled.runs = advise_has_history(job) && !variant->lacks_faults
                        ? advice->runs[SCENARIO_FAILURE_SCENARIO]
                        : 0;
-    if (advise_has_month(job) && duration > 0 && !advice_lacks_history_runs(advice)) {
+    if (advise_has_month(job) && duration > 0) {
         advise_monthly_estimate(job, &sampled, &schedule, &month);
     }
     return month;

@@ -235,8 +235,6 @@ enum scenario_failure_type advice_worst_type(const struct advice *advice);
 int64_t advice_duration_ns(const struct advice *advice);
 // Whether the job has too many failures in one run for a monthly estimate.
 bool advice_exceeds_exposure(const struct advice *advice);
-// Whether its history needs more runs for one than the user has asked for.
-bool advice_lacks_history_runs(const struct advice *advice);
 // The time in which the job runs once, as given or as assumed.
 int64_t advice_period_ns(const struct advice *advice);
 

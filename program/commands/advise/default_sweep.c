@@ -316,9 +316,7 @@ static uint32_t count_replications(const struct advise_job *job)
     if (job->input.has_given_seeds && job->input.sweep == NULL) {
         return job->input.seeds;
     }
-    return job->input.failure.type == SCENARIO_FAILURE_SCENARIO
-               ? advise_runs_for_history(job, usual)
-               : usual;
+    return usual;
 }
 
 static void draft_sweep(struct advice *advice, const char *path, bool is_shown,

@@ -174,10 +174,6 @@ void advice_count_runs(struct advice *advice)
                              : has_sink                       ? advise_many_runs(job)
                                                               : advise_few_runs(job);
     }
-    if (advice->runs[SCENARIO_FAILURE_SCENARIO] > 0) {
-        advice->runs[SCENARIO_FAILURE_SCENARIO] =
-            advise_runs_for_history(job, advice->runs[SCENARIO_FAILURE_SCENARIO]);
-    }
     build_row(advice, first);
     const struct advise_cells cells =
         advice_simulate_row(advice, (struct advise_variant){.plan = &advice->rows[first].plan});

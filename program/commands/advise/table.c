@@ -233,7 +233,6 @@ void advice_describe_effects(struct advice *advice)
             .recommended = advise_summarize(job, chosen->cells.of[type]),
             .change = advise_compare(job, current->of[type], chosen->cells.of[type])};
     }
-    advice->faults.hits.needed = job->history_runs;
     for (uint64_t i = 0; own != NULL && own->records != NULL && i < own->jobs[0]->n; i++) {
         run_fault_counts_add(&advice->faults, &own->records[i]);
     }

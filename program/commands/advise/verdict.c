@@ -24,7 +24,7 @@ static void judge_runs(const struct advice *advice, const struct scenario *scena
     struct run_tally tallies[SCENARIO_FAILURE_COUNT] = {{0}};
     struct scenario_failure_occasion occasions[SCENARIO_FAILURE_COUNT];
     struct run_tally *own = &tallies[SCENARIO_FAILURE_SCENARIO];
-    struct run_fault_counts faults = {.hits.needed = run_history_runs(scenario)};
+    struct run_fault_counts faults = {0};
 
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         occasions[type] = scenario_failure_occasion(type);
@@ -42,6 +42,7 @@ static void judge_runs(const struct advice *advice, const struct scenario *scena
 
     own->tests_expect = true;
     own->bounds = bounds;
+    own->has_failure_types = true;
     run_tally_note_faults(own, &faults);
     run_judge_scenario(scenario, tallies, SCENARIO_FAILURE_COUNT, judgement);
     judgement->wrong = NULL;

@@ -277,8 +277,7 @@ static void put_failure(struct util_text *text, const struct check_sample *sampl
         util_text_format(text, "    - [%" PRIu64 ", %s", run->seed,
                          model_outcome_name(run->outcome));
         for (uint32_t k = SCENARIO_MEASURE_DELAY; k < scenario_measure_count(type); k++) {
-            util_text_format(text, ", %" PRId64,
-                             run->costs[check_sample_cost((enum scenario_measure)k)]);
+            util_text_format(text, ", %" PRId64, check_sample_value(run, k));
         }
         util_text_add(text, "]\n");
     }

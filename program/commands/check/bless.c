@@ -322,7 +322,8 @@ static void compare_sample(struct blessing *b, const struct check_sample *sample
     struct check_paired paired = {0};
     struct document tables = {0};
 
-    if (old->n_crashes > 0) {
+    // Runs with other kinds of starts form no pairs.
+    if (old->n_crashes > 0 && !(old->has_plain_starts && sample->type_set != NULL)) {
         check_paired_compare(&paired, old, sample);
     }
     bool has_same_runs = paired.n_pairs == request->runs && paired.n_pairs == old->n_crashes &&

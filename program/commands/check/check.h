@@ -62,6 +62,7 @@ struct check_item {
     bool loaded; // `scenario` is valid; else its errors say why it is not
     struct scenario_baseline baseline;
     bool has_baseline;
+    bool keeps_plain_starts;            // in its history, because the baseline has those
     char *other_owner;                  // check_other_owner, while the item is checked
     bool lacks_baseline;                // the scenario is valid, and there is no such file
     bool is_statistical;                // its baseline is, and has enough runs

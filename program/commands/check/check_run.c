@@ -95,7 +95,8 @@ static void tell_reproduce(const struct check *check, const struct check_item *i
 {
     util_text_add(text, "reproduce: ");
     check_describe_command(&check->options, "run", item->file->path, text);
-    util_text_format(text, " --seed %" PRIu64 "\n", seed);
+    util_text_format(text, " --seed %" PRIu64 "%s\n", seed,
+                     item->keeps_plain_starts ? " --set " SCENARIO_PLAIN_STARTS : "");
 }
 
 // --- against the baseline ------------------------------------------------------------------------
@@ -285,6 +286,12 @@ static uint32_t tell_too_few(const struct check *check, struct check_item *item)
 static void begin_report(const struct check *check, struct check_item *item, struct util_json *json)
 {
     check_load(check, item);
+    item->keeps_plain_starts = item->loaded && item->has_baseline &&
+                               item->baseline.has_plain_starts &&
+                               item->scenario.config.history.is_random;
+    if (item->keeps_plain_starts) {
+        item->scenario.config.history.sampling = MODEL_SAMPLING_PLAIN;
+    }
     item->other_owner = check_other_owner(check, item);
     util_json_begin(json, &item->report.json);
     util_json_put_string(json, "path", item->file->path);
@@ -504,6 +511,9 @@ static uint32_t report_sample(const struct check *check, struct check_item *item
     item->report.tables_from = details->size;
     check_paired_tables(paired, &item->report.tables, details);
     item->report.tables_to = details->size;
+    if (differs) {
+        check_sample_describe_history(sample, details);
+    }
     if (paired->has_worse_runs && !is_rejected) {
         check_sample_repeat(sample, paired->main_type, sample->many.seeds[paired->worst_run],
                             details);
@@ -515,6 +525,11 @@ static uint32_t report_sample(const struct check *check, struct check_item *item
     item->report.has_untested_bound |= judged->judgement.doubts.size > 0;
     item->report.needs_update = tell_missing_types(item, details);
     item->report.needs_update |= check_paired_tell_unknown_issues(paired, details);
+    if (item->keeps_plain_starts && judged->lacks_hits) {
+        util_text_add(details, "Too few starts of this baseline meet a failure of the history. "
+                               "Updating it draws starts that do.\n");
+        item->report.needs_update = true;
+    }
     if (!is_rejected &&
         (item->report.needs_update || fails || (paired->n_changed > 0 && !paired->is_unclear))) {
         tell_bless(check, item, fails ? "accept: " : "update the baseline: ", 0);

@@ -157,8 +157,9 @@ static void note_idle_faults(const struct run_fault_counts *faults, struct util_
 {
     run_fault_counts_describe(faults, notes);
     util_text_add(notes, notes->size > 0 ? "\n" : "");
-    if (run_hits_are_few(faults->hits)) {
-        util_text_add(notes, "bless --runs records more starts in the history\n");
+    if (run_hits_are_impossible(faults->hits)) {
+        util_text_add(notes, "no start meets a failure of the history, so only the failure "
+                             "types test recovery\n");
     }
 }
 
@@ -170,7 +171,7 @@ static struct run_tally judge_cases(struct check_judged *judged, const struct sc
     struct run_tally tallies[SCENARIO_FAILURE_COUNT] = {{0}};
     struct scenario_failure_occasion occasions[SCENARIO_FAILURE_COUNT];
     struct run_tally *own = &tallies[many->n_cases - 1];
-    struct run_fault_counts faults = {.hits.needed = run_history_runs(scenario)};
+    struct run_fault_counts faults = {0};
     struct run_bound *bounds = stats_bounds_test(&many->cases[many->n_cases - 1].scenario,
                                                  sample->own_records, many->n_seeds);
 
@@ -187,6 +188,9 @@ static struct run_tally judge_cases(struct check_judged *judged, const struct sc
     }
     own->tests_expect = true;
     own->bounds = bounds;
+    own->keeps_starts = sample->own_set != NULL;
+    own->has_failure_types = true;
+    judged->lacks_hits = run_hits_are_few(faults.hits);
     run_tally_note_faults(own, &faults);
     run_judge_scenario(scenario, tallies, many->n_cases, &judged->judgement);
     if (judged->judgement.wrong != NULL) {

@@ -13,6 +13,7 @@ struct check_judged {
     struct run_judgement judgement;
     uint32_t code; // CHECK_CODE_...; a doubt alone leaves it DONE
     // Of the run with the given seed, or with the scenario's own.
+    bool lacks_hits; // too few runs of a sample met a failure of the history
     enum model_outcome outcome;
     enum model_root_cause cause;
     struct util_text evidence; // lines that follow the reasons: causes, commands and remedies

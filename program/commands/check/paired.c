@@ -137,7 +137,7 @@ static void compare_type(const struct check_paired *paired, struct check_paired_
 
             run->has_cost[cost] = true;
             run->costs[cost] = row->values[k];
-            has_changed = has_changed || row->values[k] != type->after[i].costs[cost];
+            has_changed = has_changed || row->values[k] != check_sample_value(&type->after[i], k);
         }
         type->n_changed += has_changed;
         if (type->after[i].outcome == MODEL_OUTCOME_WRONG_OUTPUT &&

@@ -27,8 +27,9 @@ enum run_cost check_sample_cost(enum scenario_measure measure)
 
 int64_t check_sample_value(const struct run_observation *run, enum scenario_measure measure)
 {
-    return measure == SCENARIO_MEASURE_OUTCOME ? (int64_t)run->outcome
-                                               : run->costs[check_sample_cost(measure)];
+    return measure == SCENARIO_MEASURE_OUTCOME
+               ? (int64_t)run->outcome
+               : run_weighted_round(run_weighted_cost(run, check_sample_cost(measure), 0));
 }
 
 // Some known issues only lose work, which violates no invariant.
@@ -74,6 +75,17 @@ static void find_allowance(struct check_sample *sample)
     sample->allows_no_recovery = hazard_is_suppressed(&context, hazard_find("RECOVERY-OFF"));
 }
 
+// The rare hits of plain starts would be the noise of every failure type, and any new row of the
+// history would move them. So only the scenario's own runs meet the history.
+static void choose_starts(struct check_sample *sample, const struct check_item *item)
+{
+    if (item->keeps_plain_starts) {
+        sample->own_set = SCENARIO_PLAIN_STARTS;
+    } else if (item->scenario.config.history.is_random) {
+        sample->type_set = SCENARIO_SPARED_STARTS;
+    }
+}
+
 static uint32_t load(struct check_sample *sample, const struct check_item *item,
                      struct util_text *problems)
 {
@@ -85,6 +97,8 @@ static uint32_t load(struct check_sample *sample, const struct check_item *item,
         .overrides = &request->options->overrides,
         .sets = request->sets,
         .n_sets = request->n_sets,
+        .own_set = sample->own_set,
+        .type_set = sample->type_set,
         .failures = failures,
         .n_failures = request->n_types + (adds_own ? 1 : 0),
         .runs = request->runs,
@@ -179,6 +193,7 @@ uint32_t check_sample_run(struct check_sample *sample, const struct check_item *
                           const struct check_sample_request *request, struct util_text *problems)
 {
     *sample = (struct check_sample){.request = *request};
+    choose_starts(sample, item);
     uint32_t code = load(sample, item, problems);
     if (code != CHECK_CODE_DONE) {
         return code;
@@ -240,6 +255,23 @@ void check_sample_warn_of_cut_off(const struct check_sample *sample, struct util
     }
 }
 
+void check_sample_describe_history(const struct check_sample *sample, struct util_text *text)
+{
+    const struct run_observation *runs = sample->runs[SCENARIO_FAILURE_SCENARIO];
+    struct run_summary summary;
+
+    if (runs == NULL || !runs->is_weighted) {
+        return;
+    }
+    stats_summarize_runs(runs, sample->request.runs, 0, &summary);
+    run_outcomes_describe_hits(&summary.outcomes, text);
+    if (summary.outcomes.weighted_hits > 0) {
+        util_text_add(text, ". Mean per hit: ");
+        run_summary_describe_hit(&summary, NULL, text);
+    }
+    util_text_add(text, ".\n");
+}
+
 void check_sample_describe(const struct check_sample *sample, struct util_text *text)
 {
     struct util_table table;
@@ -254,6 +286,7 @@ void check_sample_describe(const struct check_sample *sample, struct util_text *
         add_summary(&table, (enum scenario_failure_type)type, &summary);
     }
     util_table_finish(&table, 0, text);
+    check_sample_describe_history(sample, text);
     check_sample_warn_of_cut_off(sample, text);
 }
 
@@ -274,12 +307,16 @@ struct run_causes check_sample_wrong_causes(const struct check_sample *sample)
 void check_sample_repeat(const struct check_sample *sample, enum scenario_failure_type type,
                          uint64_t seed, struct util_text *text)
 {
+    const char *set = type == SCENARIO_FAILURE_SCENARIO ? sample->own_set : sample->type_set;
     char pause[SCENARIO_UNITS_TEXT];
 
     util_text_add(text, "reproduce: ");
     check_describe_command(sample->request.options, "run", sample->scenario->path, text);
     util_text_format(text, " --failure %s --seed %" PRIu64, scenario_failure_info(type)->word,
                      seed);
+    if (set != NULL) {
+        util_text_format(text, " --set %s", set);
+    }
     if (type == SCENARIO_FAILURE_PAUSED) {
         scenario_units_duration_text(sample->request.pause_ns, pause);
         util_text_add(text, " --longest-pause ");

@@ -33,6 +33,7 @@ struct check_sample {
     // these are no type of the baseline.
     struct experiment_table many;
     const struct run_record **own_records; // of that case
+    const char *own_set, *type_set;        // select the starts in a history; may be NULL
     const struct scenario *scenario;       // with a crash in place of its JobManager faults
     char digest[SCENARIO_BASELINE_DIGEST]; // of the scenario as written
     struct check_settings settings;
@@ -57,11 +58,13 @@ void check_sample_release(struct check_sample *sample);
 
 // Returns the cost that a measure other than the outcome records.
 enum run_cost check_sample_cost(enum scenario_measure measure);
-// Returns a measure of a run, as a baseline records it.
+// Returns a measure of a run, as a baseline records it. That of a weighted run is a mean per start.
 int64_t check_sample_value(const struct run_observation *run, enum scenario_measure measure);
 // Whether a known issue occurred in a run, even if the job then finished.
 bool check_sample_is_hit(const struct check_sample *sample, enum scenario_failure_type type,
                          uint32_t run, enum model_root_cause root);
+// Appends a line with the share of the runs that a history hits, and with the cost of a hit.
+void check_sample_describe_history(const struct check_sample *sample, struct util_text *text);
 // Appends a summary of each failure type.
 void check_sample_describe(const struct check_sample *sample, struct util_text *text);
 // Appends a warning if a limit of the simulation cut runs off.

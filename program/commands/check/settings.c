@@ -82,8 +82,9 @@ static void add_value(struct check_settings *settings, const struct scenario_val
 // Whether a value describes the simulated cluster and does not merely follow from a Flink option.
 static bool is_environment(const struct scenario_value *value)
 {
-    static const char *const others[] = {CONFIG_PREFIX, "job.",    "faults.", "expect.",
-                                         "name",        "version", "about",   "seed"};
+    static const char *const others[] = {CONFIG_PREFIX, "job.", "faults.",
+                                         "expect.",     "name", "version",
+                                         "about",       "seed", "history-sampling"};
 
     for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++) {
         if (util_starts_with(value->path, others[i])) {

@@ -117,7 +117,6 @@ static int print(struct many_command *c)
             run_fault_counts_add(&many.faults, c->records[i]);
         }
     }
-    many.faults.hits.needed = run_history_runs(many.scenario);
     stats_many_summarize(&many, &summary);
     struct run_judgement judgement = run_judge_many(&many);
     const int code = util_verdict_exit_code(run_judgement_verdict(&judgement));

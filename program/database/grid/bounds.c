@@ -58,8 +58,8 @@ static struct run_bound test(const struct grid *grid, const struct grid_point *p
 {
     const struct model_metric *metric = scenario_metric_find(expectation->metric);
     const struct grid own = {.queries = grid->queries};
-    struct run_value *values = util_calloc(2 * (size_t)point->n_runs, sizeof(*values));
-    struct run_value *wholes = values + point->n_runs;
+    struct run_weighted *values = util_calloc(2 * (size_t)point->n_runs, sizeof(*values));
+    struct run_weighted *wholes = values + point->n_runs;
     const bool lacks_results = point->n_broken[GRID_CRASHED] + point->n_broken[GRID_CUT] > 0;
     const struct stats_bound_runs runs = {.n = point->n_runs,
                                           .obstacle = !has_own_faults(grid, point)
@@ -75,7 +75,8 @@ static struct run_bound test(const struct grid *grid, const struct grid_point *p
         grid_read_metric(&own, point, scenario_metric_find(scenario_metric_whole(metric)), wholes);
     }
     for (uint32_t i = 0; i < point->n_runs; i++) {
-        values[i] = stats_bound_value(metric, point->runs[i].outcome, values[i]);
+        values[i] = stats_bound_value(metric, point->runs[i].outcome, point->runs[i].spared.outcome,
+                                      values[i]);
     }
     const struct run_bound bound = stats_bound_test(expectation, values, wholes, &runs);
 

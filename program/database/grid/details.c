@@ -282,19 +282,28 @@ void grid_load_axes(struct grid *grid)
 
 // --- causes, phases, crashes, findings -----------------------------------------------------------
 
-static void load_causes(struct grid *grid)
+// The query selects a point, a cause and the sum over the point's runs.
+static void add_causes(struct grid *grid, const char *sql)
 {
-    struct database_statement s =
-        grid_statement(grid, "SELECT run.point_id, cause, total(ns) FROM lost_work" GRID_OF_RUNS_SQL
-                             " GROUP BY run.point_id, cause");
+    struct database_statement s = grid_statement(grid, sql);
 
     for (struct grid_point *point; (point = grid_next_point(grid, &s)) != NULL;) {
         for (enum model_cause c = 0; c < MODEL_CAUSE_COUNT; c++) {
             if (strcmp(database_column_text(s.statement, 1), model_cause_name(c)) == 0) {
-                point->causes[c] = sqlite3_column_double(s.statement, 2) / point->n_runs;
+                point->causes[c] += sqlite3_column_double(s.statement, 2) / point->n_runs;
             }
         }
     }
+}
+
+static void load_causes(struct grid *grid)
+{
+    add_causes(grid, "SELECT run.point_id, cause, total(weight * ns)"
+                     " FROM lost_work" GRID_OF_RUNS_SQL " GROUP BY run.point_id, cause");
+    add_causes(grid, "SELECT point_id, substr(key, length('lost-work.') + 1), total(share * value)"
+                     " FROM (SELECT point_id, 1 - weight AS share, spared FROM" GRID_RUNS_SQL
+                     " AND instr(spared, 'lost-work.')), json_each(spared)"
+                     " WHERE key GLOB 'lost-work.*' GROUP BY point_id, key");
 }
 
 static void load_phases(struct grid *grid)

@@ -35,6 +35,10 @@ void grid_describe(const struct grid_point *point, const struct util_style *styl
     summary.costs[RUN_COST_EFFECTIVE_DELAY] = point->all[GRID_DELAY];
     summary.costs[RUN_COST_LOST_WORK] = point->all[GRID_LOST_WORK];
     summary.costs[RUN_COST_BYTES] = point->all[GRID_BYTES];
+    if (point->n_members == 0) {
+        summary.hit_delay = grid_summarize(point, GRID_DELAY, RUN_HIT);
+        summary.hit_lost_work = grid_summarize(point, GRID_LOST_WORK, RUN_HIT);
+    }
     run_summary_describe(&summary, style, text);
 }
 
@@ -63,7 +67,8 @@ static struct run_spread average_paired(const struct grid *grid, const uint32_t 
         for (uint32_t p = 0; p < n; p++) {
             const struct run_observation *run = &grid->points[points[p]].runs[i];
 
-            means[i] += run->has_cost[cost] ? (double)run->costs[cost] : 0;
+            means[i] +=
+                run->has_cost[cost] ? run_weighted_mean(run_weighted_cost(run, cost, 0)) : 0;
             known += run->has_cost[cost];
         }
         means[i] = known > 0 ? means[i] / known : STATS_UNKNOWN;

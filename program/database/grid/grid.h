@@ -207,7 +207,6 @@ struct grid {
     bool mixes_sources;         // single runs have several digests
     bool changes_faults;        // as in struct scenario_sweep, like the next
     uint32_t n_replaced_faults;
-    uint32_t history_runs; // as `needed` in struct run_hits
     bool has_fixes;        // under its key `fixes`
     bool has_earlier_rule; // than DATABASE_SELECTION_VERSION
     bool is_advised;       // as in struct scenario_sweep, like the next two
@@ -281,7 +280,7 @@ int grid_read_alone(struct grid *grid, const struct database *database, int64_t 
 uint32_t grid_point_index(const struct grid *grid, int64_t id);
 // Reads any metric for the runs of a point, in their order. Returns a SQLite code.
 int grid_read_metric(const struct grid *grid, const struct grid_point *point,
-                     const struct model_metric *metric, struct run_value *values);
+                     const struct model_metric *metric, struct run_weighted *values);
 // Appends the resolved scenario of a point. Returns a SQLite code.
 int grid_read_scenario(const struct grid *grid, const struct grid_point *point,
                        struct util_text *canonical);

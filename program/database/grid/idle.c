@@ -8,7 +8,9 @@
 #include "loader/flink_keys.h"
 
 // Conditions on a point's resolved scenario. A path has a fault's name, or else its index.
-#define IS_RANDOM_SQL "instr(point.scenario, char(10) || 'history-start = random')"
+#define IS_RANDOM_SQL                                                                              \
+    "(instr(point.scenario, char(10) || 'history-start = random') OR"                              \
+    " instr(point.scenario, char(10) || 'history-start.every = '))"
 #define LISTS_SQL(fault) "point.scenario GLOB '*faults.' || " fault " || '.at = {[tv]*'"
 #define STARTS_RANDOMLY_SQL IS_RANDOM_SQL " AND (" LISTS_SQL("f.name") " OR " LISTS_SQL("f.n") ")"
 
@@ -42,7 +44,7 @@ static void load_faults(struct grid *grid)
         if (count->has_random_start) {
             counts->hits = (struct run_hits){.runs = count->runs,
                                              .hit = (uint32_t)sqlite3_column_int64(s.statement, 7),
-                                             .needed = grid->history_runs};
+                                             .is_weighted = point->outcomes.is_weighted};
         }
     }
 }

@@ -48,7 +48,7 @@ void grid_label_point(struct grid *grid, struct grid_point *point);
 void grid_pool_flags(const struct grid *pooled, struct grid_point *point);
 // Does what grid_read_metric describes, for a pooled point.
 void grid_pool_metric(const struct grid *pooled, const struct grid_point *point,
-                      const struct model_metric *metric, struct run_value *values);
+                      const struct model_metric *metric, struct run_weighted *values);
 // Sets the groups of an axis from its values.
 void grid_group_values(struct grid *grid, struct grid_axis *axis);
 

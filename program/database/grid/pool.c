@@ -65,7 +65,8 @@ static double mean_of(const struct run_observation *const *runs, uint32_t n, enu
 {
     double sum = 0;
     for (uint32_t m = 0; m < n; m++) {
-        sum += runs[m]->has_cost[cost] ? (double)runs[m]->costs[cost] : STATS_UNKNOWN;
+        sum += runs[m]->has_cost[cost] ? run_weighted_mean(run_weighted_cost(runs[m], cost, 0))
+                                       : STATS_UNKNOWN;
     }
     return sum / n;
 }
@@ -91,6 +92,7 @@ static bool pool_run(const struct run_observation *const *runs, uint32_t n,
         pooled->has_cost[cost] = !isnan(mean);
         pooled->costs[cost] = isnan(mean) ? 0 : llround(mean);
     }
+    pooled->spared.share = 0; // the means have used the weights
     return true;
 }
 
@@ -128,22 +130,22 @@ static void pool_runs(struct grid_point *point, struct run_observation *runs)
 }
 
 void grid_pool_metric(const struct grid *pooled, const struct grid_point *point,
-                      const struct model_metric *metric, struct run_value *values)
+                      const struct model_metric *metric, struct run_weighted *values)
 {
     uint32_t n = count_replications(point);
-    struct run_value *read = util_calloc(n, sizeof(*read));
+    struct run_weighted *read = util_calloc(n, sizeof(*read));
     double *sums = util_calloc(n, sizeof(*sums));
     for (uint32_t m = 0; m < point->n_members; m++) {
         const struct grid_point *member = point->members[m];
         grid_read_metric(pooled->source, member, metric, read);
         for (uint32_t i = 0; i < member->n_runs; i++) {
             sums[member->runs[i].replication] +=
-                read[i].null ? STATS_UNKNOWN : (double)read[i].value;
+                read[i].own.null ? STATS_UNKNOWN : run_weighted_mean(read[i]);
         }
     }
     for (uint32_t i = 0; i < point->n_runs; i++) {
         double mean = sums[point->runs[i].replication] / point->n_members;
-        values[i] = (struct run_value){isnan(mean), isnan(mean) ? 0 : llround(mean)};
+        values[i] = (struct run_weighted){.own = {isnan(mean), isnan(mean) ? 0 : llround(mean)}};
     }
     free(read);
     free(sums);

@@ -119,15 +119,13 @@ static void name_points(struct grid *grid)
 
 static enum model_outcome outcome_named(const char *name)
 {
-    for (enum model_outcome outcome = 0; outcome < MODEL_OUTCOME_COUNT; outcome++) {
-        if (strcmp(name, model_outcome_name(outcome)) == 0) {
-            return outcome;
-        }
-    }
-    return MODEL_OUTCOME_FAILED; // a damaged row must not count as a success
+    const enum model_outcome outcome = model_outcome_named(name);
+
+    // A damaged row must not count as a success.
+    return outcome < MODEL_OUTCOME_COUNT ? outcome : MODEL_OUTCOME_FAILED;
 }
 
-// The columns of runs_query. Those of the metrics follow.
+// The columns of runs_query.
 enum read_column {
     RUN_POINT,
     RUN_ID,
@@ -143,7 +141,11 @@ enum read_column {
     RUN_FAULTLESS,
     RUN_FINDINGS,
     RUN_LACKS_HEAP_MODEL,
-    RUN_METRICS
+    RUN_METRICS,
+    RUN_WEIGHT = RUN_METRICS + GRID_METRICS,
+    RUN_SPARED_OUTCOME,
+    RUN_SPARED_FAILOVERS,
+    RUN_SPARED_METRICS
 };
 
 static double real_or_unknown(sqlite3_stmt *row, int column)
@@ -159,6 +161,19 @@ static void read_cost(struct run_observation *run, enum run_cost cost, sqlite3_s
     run->costs[cost] = sqlite3_column_int64(row, column);
 }
 
+static void read_spared(sqlite3_stmt *row, struct run_observation *run)
+{
+    run->is_weighted = true;
+    run->spared.share = 1 - fmax(0, fmin(1, sqlite3_column_double(row, RUN_WEIGHT) / 1e9));
+    run->spared.outcome = outcome_named(database_column_text(row, RUN_SPARED_OUTCOME));
+    run->spared.has_failover = sqlite3_column_int64(row, RUN_SPARED_FAILOVERS) > 0;
+    run->spared.costs[RUN_COST_FAULTLESS] = sqlite3_column_int64(row, RUN_FAULTLESS);
+    for (enum grid_metric m = 0; m < GRID_METRICS; m++) {
+        run->spared.costs[grid_metric_fact(m)->cost] =
+            sqlite3_column_int64(row, RUN_SPARED_METRICS + (int)m);
+    }
+}
+
 static struct run_observation read_run(const struct grid *grid, sqlite3_stmt *row)
 {
     struct run_observation run = {
@@ -172,9 +187,12 @@ static struct run_observation read_run(const struct grid *grid, sqlite3_stmt *ro
         .has_failover = sqlite3_column_int64(row, RUN_FAILOVERS) > 0,
         .misses_expect = sqlite3_column_int64(row, RUN_MEETS_EXPECT) == 0};
 
-    if (sqlite3_column_type(row, RUN_HISTORY_FAILURES) != SQLITE_NULL) {
-        run.is_hit = sqlite3_column_int64(row, RUN_HISTORY_FAILURES) > 0;
-    } else if (grid->is_stratified) {
+    run.is_hit = sqlite3_column_int64(row, RUN_HISTORY_FAILURES) > 0;
+    if (sqlite3_column_type(row, RUN_WEIGHT) != SQLITE_NULL) {
+        read_spared(row, &run);
+    }
+    if (grid->is_stratified &&
+        (run.is_weighted || sqlite3_column_type(row, RUN_HISTORY_FAILURES) == SQLITE_NULL)) {
         run.position = model_crash_position(run.seed);
     }
     for (enum grid_metric m = 0; m < GRID_METRICS; m++) {
@@ -189,13 +207,19 @@ static struct run_observation read_run(const struct grid *grid, sqlite3_stmt *ro
     return run;
 }
 
-// The expression over the table `run` from which a metric of this grid is read.
-static const char *metric_expression(const struct grid *grid, enum grid_metric metric)
+// The metric of the table `run` from which a metric of this grid is read.
+static const struct model_metric *stored_metric(const struct grid *grid, enum grid_metric metric)
 {
     const struct grid_metric_fact *fact = grid_metric_fact(metric);
-    const enum model_metric_id id = grid->has_usual_io ? fact->usual : fact->id;
 
-    return id == MODEL_METRIC_io_server_requests ? DATABASE_REQUESTS_SQL : model_metric(id)->column;
+    return model_metric(grid->has_usual_io ? fact->usual : fact->id);
+}
+
+static const char *metric_expression(const struct grid *grid, enum grid_metric metric)
+{
+    const struct model_metric *stored = stored_metric(grid, metric);
+
+    return stored->id == MODEL_METRIC_io_server_requests ? DATABASE_REQUESTS_SQL : stored->column;
 }
 
 static void runs_query(const struct grid *grid, struct util_text *sql)
@@ -207,6 +231,12 @@ static void runs_query(const struct grid *grid, struct util_text *sql)
                        " jobmanager_heap_peak_bytes IS NULL");
     for (uint32_t m = 0; m < GRID_METRICS; m++) {
         util_text_format(sql, ", %s", metric_expression(grid, (enum grid_metric)m));
+    }
+    util_text_add(sql, ", history_weight_nano, " DATABASE_SPARED_SQL("outcome"));
+    util_text_add(sql, ", " DATABASE_SPARED_SQL("job_failovers"));
+    for (enum grid_metric m = 0; m < GRID_METRICS; m++) {
+        util_text_add(sql, ", ");
+        database_spared_metric_sql(stored_metric(grid, m), sql);
     }
     util_text_add(sql, " FROM" GRID_RUNS_SQL " ORDER BY run.point_id, run.seed, run.id");
 }
@@ -245,20 +275,24 @@ bool grid_measures(const struct grid_point *point, const struct model_metric *me
     return metric->known != MODEL_KNOWN_HEAP_MODEL || !lacks_heap_model;
 }
 
+// Selects the metric of a run and of its spared run.
 static void add_metric_sql(const struct grid *grid, const struct model_metric *metric,
                            struct util_text *sql)
 {
     for (enum grid_metric m = 0; grid->has_usual_io && m < GRID_METRICS; m++) {
         if (metric->id == grid_metric_fact(m)->id) {
-            util_text_add(sql, metric_expression(grid, m));
+            util_text_format(sql, "%s, ", metric_expression(grid, m));
+            database_spared_metric_sql(stored_metric(grid, m), sql);
             return;
         }
     }
     database_metric_sql(metric, sql);
+    util_text_add(sql, ", ");
+    database_spared_metric_sql(metric, sql);
 }
 
 int grid_read_metric(const struct grid *grid, const struct grid_point *point,
-                     const struct model_metric *metric, struct run_value *values)
+                     const struct model_metric *metric, struct run_weighted *values)
 {
     struct util_text sql = {0};
 
@@ -274,8 +308,11 @@ int grid_read_metric(const struct grid *grid, const struct grid_point *point,
 
     util_text_release(&sql);
     for (uint32_t i = 0; i < point->n_runs && database_statement_row(&s); i++) {
-        values[i].null = sqlite3_column_type(s.statement, 0) == SQLITE_NULL;
-        values[i].value = sqlite3_column_int64(s.statement, 0);
+        const bool is_null = sqlite3_column_type(s.statement, 0) == SQLITE_NULL;
+
+        values[i] = (struct run_weighted){{is_null, sqlite3_column_int64(s.statement, 0)},
+                                          {is_null, sqlite3_column_int64(s.statement, 1)},
+                                          point->runs[i].spared.share};
     }
     return database_statement_release(&s);
 }
@@ -333,13 +370,18 @@ uint64_t grid_heap_need_bytes(const struct grid_point *point)
 // What is needed of each point, but not of each run.
 static void load_aggregates(struct grid *grid)
 {
+    // clang-format off
     struct database_statement s = grid_statement(
         grid, "SELECT point.id, max(jobmanager_heap_needed_bytes),"
-              " max(jobmanager_heap_limit_bytes), avg(io_faultless_event_store_bytes),"
-              " avg(io_faultless_server_requests), avg(job_lost_work_ns),"
-              " max(io_event_store_lag_ns), avg(io_backlog_loss_pause_ns),"
-              " avg(io_backlog_loss_interval_ns), avg(io_backlog_loss_buffer_ns),"
-              " avg(io_backlog_loss_storage_ns) FROM" GRID_RUNS_SQL " GROUP BY 1");
+                " max(jobmanager_heap_limit_bytes), avg(io_faultless_event_store_bytes),"
+                " avg(io_faultless_server_requests),"
+                " avg(" DATABASE_MEAN_SQL("job_lost_work_ns") "), max(io_event_store_lag_ns),"
+                " avg(" DATABASE_MEAN_SQL("io_backlog_loss_pause_ns") "),"
+                " avg(" DATABASE_MEAN_SQL("io_backlog_loss_interval_ns") "),"
+                " avg(" DATABASE_MEAN_SQL("io_backlog_loss_buffer_ns") "),"
+                " avg(" DATABASE_MEAN_SQL("io_backlog_loss_storage_ns") ")"
+                " FROM" GRID_RUNS_SQL " GROUP BY 1");
+    // clang-format on
 
     for (struct grid_point *point; (point = grid_next_point(grid, &s)) != NULL;) {
         point->heap_needed_bytes = (uint64_t)sqlite3_column_int64(s.statement, 1);

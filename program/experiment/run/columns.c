@@ -1,7 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "experiment/run/columns.h"
 
+#include <math.h>
+
 #include "sim/assert.h"
+
+double run_weighted_mean(struct run_weighted figure)
+{
+    const double own = figure.own.null ? 0 : (double)figure.own.value;
+    const double spared = (double)figure.spared.value;
+
+    if (figure.spared.null || figure.spared_share <= 0) {
+        return own;
+    }
+    return figure.own.null ? spared : spared + (1 - figure.spared_share) * (own - spared);
+}
+
+int64_t run_weighted_round(struct run_weighted figure)
+{
+    return figure.spared_share > 0 ? llround(fmax(-9e18, fmin(9e18, run_weighted_mean(figure))))
+                                   : figure.own.value;
+}
 
 const struct run_column *run_column(uint32_t id)
 {

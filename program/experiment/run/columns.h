@@ -67,7 +67,8 @@
     X(history_start_ns, true)                                                                      \
     X(history_failures, true)                                                                      \
     X(job_wrong_output, true)                                                                      \
-    X(job_leftover_writers, true)
+    X(job_leftover_writers, true)                                                                  \
+    X(history_weight_nano, true)
 
 enum run_column_id {
 #define X(metric, is_added) RUN_COLUMN_##metric,
@@ -86,6 +87,17 @@ struct run_value {
     bool null;
     int64_t value; // counts and bytes above INT64_MAX are clamped to it
 };
+
+// A figure of a run, and the same figure of its spared run (models/faults/history.h).
+struct run_weighted {
+    struct run_value own, spared;
+    double spared_share; // 1 minus the run's weight
+};
+
+// The mean per start of those of the two values that are known; 0 if neither is.
+double run_weighted_mean(struct run_weighted figure);
+// That mean as an integer. It is exact for a run without a weight.
+int64_t run_weighted_round(struct run_weighted figure);
 
 // The row of one column (id < RUN_COLUMN_COUNT); never NULL.
 const struct run_column *run_column(uint32_t id);

@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include "experiment/run/cut_off.h"
+#include "experiment/run/history.h"
 #include "sim/time_units.h"
 #include "util/json.h"
 #include "util/units.h"
@@ -34,6 +35,11 @@ const char *run_cost_label(enum run_cost cost)
 const char *run_cost_name(enum run_cost cost)
 {
     return costs[cost].name;
+}
+
+enum model_metric_id run_cost_metric(enum run_cost cost)
+{
+    return costs[cost].metric;
 }
 
 const char *run_slot_time_like(char buffer[UTIL_PAGE_WIDTH_MIN], int64_t ns, int64_t unit_ns)
@@ -121,6 +127,29 @@ struct run_value run_record_metric(const struct run_record *record, enum model_m
     return sum;
 }
 
+struct run_weighted run_record_weighted(const struct run_record *record,
+                                        enum model_metric_id metric)
+{
+    const int64_t weight_nano = record->facts.values[RUN_COLUMN_history_weight_nano].value;
+    struct run_weighted figure = {.own = run_record_metric(record, metric)};
+
+    if (record->facts.n_spared > 0) {
+        figure.spared = (struct run_value){figure.own.null, record->spared[metric]};
+        figure.spared_share = 1 - (double)weight_nano / 1e9;
+    }
+    return figure;
+}
+
+enum model_outcome run_record_spared_outcome(const struct run_record *record)
+{
+    if (record->facts.n_spared == 0) {
+        return MODEL_OUTCOME_FINISHED;
+    }
+    return model_outcome_of((enum model_job_state)record->facts.spared_state,
+                            record->spared[MODEL_METRIC_job_tasks_duplicated] > 0 ||
+                                record->spared[MODEL_METRIC_job_splits_missing] > 0);
+}
+
 bool run_record_has_heap_model(const struct run_record *record)
 {
     return !record->facts.values[RUN_COLUMN_jobmanager_heap_peak_bytes].null;
@@ -178,6 +207,10 @@ void run_outcomes_merge(struct run_outcomes *sum, const struct run_outcomes *out
     sum->bad += outcomes->bad;
     sum->left_rows += outcomes->left_rows;
     sum->has_early_cut |= outcomes->has_early_cut;
+    sum->is_weighted |= outcomes->is_weighted;
+    sum->weighted_hits += outcomes->weighted_hits;
+    sum->hit_sum += outcomes->hit_sum;
+    sum->bad_sum += outcomes->bad_sum;
     for (int i = 0; i < MODEL_OUTCOME_COUNT; i++) {
         sum->counts[i] += outcomes->counts[i];
     }
@@ -191,9 +224,27 @@ double run_outcomes_bad_share(const struct run_outcomes *outcomes)
     return outcomes->runs > 0 ? (double)outcomes->bad / outcomes->runs : 0.0;
 }
 
+static const char *name_runs(const struct run_outcomes *outcomes)
+{
+    if (outcomes->runs > 0 && outcomes->weighted_hits == outcomes->runs) {
+        return outcomes->runs == 1 ? "hit run" : "hit runs";
+    }
+    return outcomes->runs == 1 ? "run" : "runs";
+}
+
+void run_outcomes_describe_hits(const struct run_outcomes *outcomes, struct util_text *text)
+{
+    if (outcomes->weighted_hits == 0) {
+        util_text_add(text, "No start of the job meets a failure of the history");
+        return;
+    }
+    run_add_share(outcomes->hit_sum / outcomes->runs, text);
+    util_text_add(text, " of the runs are hit by the history");
+}
+
 void run_outcomes_describe(const struct run_outcomes *outcomes, struct util_text *text)
 {
-    const char *runs = outcomes->runs == 1 ? "run" : "runs";
+    const char *runs = name_runs(outcomes);
     uint32_t left = outcomes->bad;
     bool first = true;
 
@@ -239,12 +290,20 @@ void run_outcomes_json(const struct run_outcomes *outcomes, struct util_json *js
                       outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT] + outcomes->left_rows);
     run_causes_json(&outcomes->causes, json);
     run_cut_off_json(outcomes, json);
+    if (outcomes->is_weighted) {
+        util_json_put_rounded(json, "hit_share_nano", 1e9 * outcomes->hit_sum / outcomes->runs);
+        util_json_put_rounded(json, "bad_share_nano", 1e9 * outcomes->bad_sum / outcomes->runs);
+    }
 }
 
 void run_deadline_json(const struct run_summary *summary, struct util_json *json)
 {
     util_json_put_optional(json, "deadline_missed", summary->deadline_ns > 0,
                            summary->deadline_missed);
+    if (summary->deadline_ns > 0 && summary->outcomes.is_weighted) {
+        util_json_put_rounded(json, "deadline_missed_share_nano",
+                              1e9 * summary->late_sum / summary->outcomes.runs);
+    }
 }
 
 static int order(double a, double b)
@@ -321,12 +380,42 @@ struct util_estimate run_mean(const struct util_style *style, enum run_cost cost
                             style != NULL ? (spread->high_95 - spread->low_95) / 2 : (double)NAN);
 }
 
+void run_summary_describe_hit(const struct run_summary *summary, const struct util_style *style,
+                              struct util_text *text)
+{
+    if (summary->hit_delay.n > 0) {
+        util_text_format(text, "effective delay %s, ",
+                         run_mean(style, RUN_COST_EFFECTIVE_DELAY, &summary->hit_delay).text);
+    }
+    util_text_format(text, "lost work %s",
+                     run_mean(style, RUN_COST_LOST_WORK, &summary->hit_lost_work).text);
+}
+
+static void describe_share_of_all(const struct run_outcomes *outcomes, double sum,
+                                  struct util_text *text)
+{
+    if (outcomes->is_weighted && sum > 0) {
+        util_text_add(text, ", or ");
+        run_add_share(sum / outcomes->runs, text);
+        util_text_add(text, " of all runs");
+    }
+}
+
 void run_summary_describe(const struct run_summary *summary, const struct util_style *style,
                           struct util_text *text)
 {
     char deadline[UTIL_UNITS_SIZE];
 
+    if (summary->outcomes.is_weighted) {
+        run_outcomes_describe_hits(&summary->outcomes, text);
+        util_text_add(text, ". ");
+    }
     run_outcomes_explain(&summary->outcomes, text);
+    describe_share_of_all(&summary->outcomes, summary->outcomes.bad_sum, text);
+    if (summary->outcomes.is_weighted && summary->hit_lost_work.n > 0) {
+        util_text_add(text, ". Mean per hit: ");
+        run_summary_describe_hit(summary, style, text);
+    }
     util_text_add(text, ". Mean per run: ");
     if (summary->costs[RUN_COST_EFFECTIVE_DELAY].n > 0) {
         util_text_format(
@@ -339,10 +428,13 @@ void run_summary_describe(const struct run_summary *summary, const struct util_s
                      run_mean(style, RUN_COST_BYTES, &summary->costs[RUN_COST_BYTES]).text,
                      summary->has_usual_bytes ? " without a failure" : "");
     if (summary->deadline_ns > 0) {
-        util_text_format(text, " %s%" PRIu32 " of %" PRIu32 " runs missed the deadline of %s.",
+        util_text_format(text, " %s%" PRIu32 " of %" PRIu32 " %s missed the deadline of %s",
                          run_cut_off_count(&summary->outcomes) > 0 ? "Up to " : "",
                          summary->deadline_missed, summary->outcomes.runs,
+                         name_runs(&summary->outcomes),
                          util_duration(deadline, summary->deadline_ns));
+        describe_share_of_all(&summary->outcomes, summary->late_sum, text);
+        util_text_char(text, '.');
     }
     run_cut_off_describe(&summary->outcomes, NULL, text);
 }

@@ -45,6 +45,8 @@ enum run_cost {
 const char *run_cost_label(enum run_cost cost);
 // Returns the name for JSON, such as "effective_delay_ns".
 const char *run_cost_name(enum run_cost cost);
+// Returns the metric that holds a cost.
+enum model_metric_id run_cost_metric(enum run_cost cost);
 // Formats a value, which may be negative, with its unit. Returns `buffer`.
 const char *run_cost_format(char buffer[UTIL_PAGE_WIDTH_MIN], enum run_cost cost, int64_t value);
 // Formats slot time in the unit that suits `unit_ns`, such as the smallest value of a column.
@@ -54,6 +56,11 @@ const char *run_slot_time_like(char buffer[UTIL_PAGE_WIDTH_MIN], int64_t ns, int
 enum model_outcome run_record_outcome(const struct run_record *record);
 // Returns a metric of a recorded run, as the database stores it.
 struct run_value run_record_metric(const struct run_record *record, enum model_metric_id metric);
+// The same with that of its spared run.
+struct run_weighted run_record_weighted(const struct run_record *record,
+                                        enum model_metric_id metric);
+// Returns the outcome of the spared run; FINISHED if there is none.
+enum model_outcome run_record_spared_outcome(const struct run_record *record);
 // Whether a recorded run measures the metrics with MODEL_KNOWN_HEAP_MODEL.
 bool run_record_has_heap_model(const struct run_record *record);
 // Gets one cost of a recorded run. Returns false if the run has no such value; for example, delays
@@ -74,6 +81,11 @@ struct run_outcomes {
     uint32_t left_rows;           // failed or hung runs that also have wrong output
     struct run_causes causes;     // of the bad ones
     bool has_early_cut;           // see run_is_cut_early
+    // Weighted runs start where they meet a failure of a history, so the counts above are no
+    // shares.
+    uint32_t weighted_hits;
+    bool is_weighted;
+    double hit_sum, bad_sum; // of the weights; divided by `runs`, they are shares of all starts
 };
 
 // Counts one run. `root` is the cause of a bad outcome.
@@ -88,8 +100,10 @@ double run_outcomes_bad_share(const struct run_outcomes *outcomes);
 void run_outcomes_describe(const struct run_outcomes *outcomes, struct util_text *text);
 // The same, followed by the causes: "15 of 40 runs failed (K8S-RACE)".
 void run_outcomes_explain(const struct run_outcomes *outcomes, struct util_text *text);
+// Appends "0.35% of the runs are hit by the history", for weighted runs.
+void run_outcomes_describe_hits(const struct run_outcomes *outcomes, struct util_text *text);
 // Writes the members "outcomes", with one count per outcome, "wrong_output" and "causes" into the
-// open object, and then that of run_cut_off_json.
+// open object, and then that of run_cut_off_json. Weighted runs add their shares.
 struct util_json;
 void run_outcomes_json(const struct run_outcomes *outcomes, struct util_json *json);
 
@@ -112,11 +126,16 @@ struct run_summary {
     int64_t deadline_ns;      // of the job's duration; 0: none
     uint32_t deadline_missed; // runs that took longer, failed or hung
     bool has_usual_bytes;     // they are those of the runs without a failure
+    double late_sum;          // the weights of those runs, as in struct run_outcomes
+    struct run_spread hit_delay, hit_lost_work; // of the runs that a history has hit
 };
 
 // Writes the member "deadline_missed", which is null without a deadline, into the open JSON object.
 void run_deadline_json(const struct run_summary *summary, struct util_json *json);
 
+// Appends "effective delay 14 ± 1 min, lost work 2.1 ± 0.2 slot-h" for the runs that were hit.
+void run_summary_describe_hit(const struct run_summary *summary, const struct util_style *style,
+                              struct util_text *text);
 // Appends the sentences that open a summary: bad outcomes, then the means of effective delay, lost
 // work and bytes written, as by run_mean. The summary must have at least one run.
 void run_summary_describe(const struct run_summary *summary, const struct util_style *style,

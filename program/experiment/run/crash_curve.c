@@ -8,6 +8,7 @@
 #include "experiment/run/loss_causes.h"
 #include "experiment/run/report_parts.h"
 #include "loader/units.h"
+#include "models/faults/history.h"
 #include "util/json.h"
 #include "util/shell.h"
 #include "util/units.h"
@@ -69,7 +70,12 @@ static void add_answer(const struct run_crash_curve *curve, struct document *doc
     }
     run_many_add_answer(curve->scenario, curve->n, curve->asked, "point", UTIL_BOLD, &words,
                         document);
-    run_describe_start(&curve->scenario->config, curve->faultless_ns, &words);
+    if (curve->scenario->config.history.has_start) {
+        // A failure type has plain starts.
+        run_describe_start(&curve->scenario->config,
+                           model_history_plain_start_ns(&curve->scenario->config),
+                           curve->faultless_ns, &words);
+    }
     util_text_add(&words,
                   words.size > 0 ? " Every run also meets the failures from there on." : "");
     document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &words);

@@ -37,6 +37,7 @@ void run_fault_counts_add(struct run_fault_counts *counts, const struct run_reco
     }
     if (has_random_start) {
         counts->hits.runs++;
+        counts->hits.is_weighted = record->facts.n_spared > 0;
         counts->hits.hit += record->facts.values[RUN_COLUMN_history_failures].value > 0;
     }
 }
@@ -160,10 +161,6 @@ void run_fault_counts_json(const struct run_fault_counts *counts, struct util_js
         util_json_put_object(json, "history");
         util_json_put_u64(json, "runs", counts->hits.runs);
         util_json_put_u64(json, "met_failure", counts->hits.hit);
-        util_json_put_optional(json, "runs_needed",
-                               run_hits_are_few(counts->hits) &&
-                                   counts->hits.needed > counts->hits.runs,
-                               counts->hits.needed);
         util_json_end_object(json);
     }
 }

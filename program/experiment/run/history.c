@@ -2,54 +2,21 @@
 #include "experiment/run/history.h"
 
 #include <inttypes.h>
-#include <math.h>
 #include <string.h>
 
-#include "hazards/catalogue.h"
 #include "loader/times.h"
 #include "models/faults/history.h"
-#include "models/strata.h"
 #include "sim/assert.h"
 #include "util/units.h"
 
-#define BLOCKS_MAX 1e7 // their runs fit into 32 bits
-
 bool run_hits_are_few(struct run_hits hits)
 {
-    return hits.runs > 0 && hits.hit < RUN_HITS_MIN;
+    return hits.runs > 0 && !hits.is_weighted && hits.hit < RUN_HITS_MIN;
 }
 
-// The margin is two standard deviations of the hits. Whole blocks cover the history evenly.
-static uint32_t runs_for_share(double share)
+bool run_hits_are_impossible(struct run_hits hits)
 {
-    SIM_ASSERT(share > 0);
-    const double hits = RUN_HITS_MIN + 2 * sqrt(RUN_HITS_MIN * fmax(1 - share, 0));
-    return MODEL_STRATA * (uint32_t)fmin(ceil(hits / share / MODEL_STRATA), BLOCKS_MAX);
-}
-
-struct run_history_odds run_history_odds(const struct scenario *scenario, int64_t duration_ns)
-{
-    const struct model_config *config = &scenario->config;
-    const double period_ns = (double)model_history_period_ns(&config->history);
-    // Even the shortest job meets the failures at its own start.
-    const double share = (double)model_history_exposure_ns(config, duration_ns + 1) / period_ns;
-    struct run_history_odds odds = {.share = share, .runs = runs_for_share(share)};
-    for (uint32_t i = 0; i < config->n_faults; i++) {
-        const struct model_fault *fault = &config->faults[i];
-        if (fault->is_recorded) {
-            odds.failures_per_run += fault->law.count * (double)duration_ns / period_ns;
-        }
-    }
-    return odds;
-}
-
-uint32_t run_history_runs(const struct scenario *scenario)
-{
-    return scenario->config.history.is_random
-               ? run_history_odds(scenario,
-                                  hazard_context_of_scenario(scenario).job.min_duration_ns)
-                     .runs
-               : 0;
+    return hits.is_weighted && hits.hit == 0;
 }
 
 void run_hits_describe(struct run_hits hits, struct util_text *text)
@@ -62,13 +29,48 @@ void run_hits_describe(struct run_hits hits, struct util_text *text)
 
 void run_hits_describe_lack(struct run_hits hits, struct util_text *text)
 {
-    util_text_format(text, "%s%" PRIu32 " of %" PRIu32 " run%s met a failure of the history; ",
+    util_text_format(text, "%s%" PRIu32 " of %" PRIu32 " run%s met a failure of the history",
                      hits.hit > 0 ? "only " : "", hits.hit, hits.runs, hits.runs == 1 ? "" : "s");
-    if (hits.needed > hits.runs) {
-        util_text_format(text, "about %" PRIu32 " runs are needed", hits.needed);
-    } else {
-        util_text_add(text, "more runs are needed");
+}
+
+void run_add_share(double share, struct util_text *text)
+{
+    int decimals = 0;
+
+    for (double digits = 100 * share; digits > 0 && digits < 9.95; digits *= 10) {
+        decimals++;
     }
+    util_text_format(text, "%.*f%%", decimals, 100 * share);
+}
+
+static double count_per_start(const struct model_history *history, const struct model_fault *fault,
+                              int64_t duration_ns)
+{
+    double sum = 0;
+
+    for (uint32_t i = 0; i < history->n_starts; i++) {
+        const int64_t start_ns = history->start_ns + i * history->every_ns;
+
+        sum += model_history_find_row(fault, start_ns + duration_ns) -
+               model_history_find_row(fault, start_ns);
+    }
+    return sum / history->n_starts;
+}
+
+double run_history_failures_per_run(const struct model_config *config, int64_t duration_ns)
+{
+    const struct model_history *history = &config->history;
+    double failures = 0;
+
+    for (const struct model_fault *f = config->faults; f < config->faults + config->n_faults; f++) {
+        if (f->is_recorded && history->every_ns > 0) {
+            failures += count_per_start(history, f, duration_ns);
+        } else if (f->is_recorded) {
+            failures +=
+                f->law.count * (double)duration_ns / (double)model_history_period_ns(history);
+        }
+    }
+    return failures;
 }
 
 // --- the start -----------------------------------------------------------------------------------
@@ -106,14 +108,13 @@ static void describe_targets(const struct model_config *config, struct util_text
     }
 }
 
-void run_describe_start(const struct model_config *config, int64_t duration_ns,
+void run_describe_start(const struct model_config *config, int64_t start_ns, int64_t duration_ns,
                         struct util_text *text)
 {
     const struct model_history *history = &config->history;
     if (!history->has_start) {
         return;
     }
-    const int64_t start_ns = model_history_start_ns(config);
     util_text_add(text, "The job starts at ");
     add_time(start_ns, text);
     util_text_add(text, " in the history.");
@@ -123,7 +124,7 @@ void run_describe_start(const struct model_config *config, int64_t duration_ns,
     }
     util_text_format(text, " The history ends at %s, before the job does",
                      scenario_time_text(history->last_ns).text);
-    if (history->is_random) {
+    if (model_history_repeats(history)) {
         util_text_add(text, ", and ");
         describe_repetition(history, text);
     } else {
@@ -131,15 +132,40 @@ void run_describe_start(const struct model_config *config, int64_t duration_ns,
     }
 }
 
+void run_describe_own_start(const struct model_config *config, const struct model_result *result,
+                            struct util_text *text)
+{
+    run_describe_start(config, result->history.start_ns, result->makespan_ns, text);
+    if (result->history.weight_nano > 0) {
+        util_text_add(text, " This is one of the ");
+        run_add_share((double)result->history.weight_nano / 1e9, text);
+        util_text_add(text, " of all starts that meet a failure.");
+    }
+}
+
+static void describe_schedule(const struct model_history *history, struct util_text *text)
+{
+    char period[UTIL_UNITS_SIZE];
+    util_text_format(text, "The job starts every %s from %s on, %" PRIu32 " time%s in the history.",
+                     util_duration(period, history->every_ns),
+                     scenario_time_text(history->start_ns).text, history->n_starts,
+                     history->n_starts == 1 ? "" : "s");
+}
+
 void run_describe_starts(const struct model_config *config, int64_t duration_ns,
                          struct util_text *text)
 {
     const struct model_history *history = &config->history;
     if (!history->is_random) {
-        run_describe_start(config, duration_ns, text);
+        run_describe_start(config, history->start_ns, duration_ns, text);
         return;
     }
-    util_text_format(text, "The runs start anywhere in the history. It lasts from %s to %s, and ",
+    if (history->every_ns > 0) {
+        describe_schedule(history, text);
+        describe_targets(config, text);
+        return;
+    }
+    util_text_format(text, "The job starts anywhere in the history. It lasts from %s to %s, and ",
                      scenario_time_text(history->first_ns).text,
                      scenario_time_text(history->last_ns).text);
     describe_repetition(history, text);

@@ -1,47 +1,46 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Runs that start within a failure history. Most random starts meet no failure, so only the runs
-// that do say anything about its cost.
+// Runs that start within a failure history. models/faults/history.h explains their weights.
 #ifndef RECOUP_EXPERIMENT_RUN_HISTORY_H
 #define RECOUP_EXPERIMENT_RUN_HISTORY_H
 
-#include "loader/scenario.h"
 #include "models/config.h"
+#include "models/result.h"
 #include "util/text.h"
 
-// With fewer runs that meet a failure, the interval of a mean is too often wrong.
+// With fewer plain starts that meet a failure, the interval of a mean is too often wrong.
 #define RUN_HITS_MIN 20u
+// What makes such runs unnecessary.
+#define RUN_HITS_REMEDY "to start each run where it meets one, set 'history-sampling: weighted'"
 
 struct run_hits {
-    uint32_t runs;   // with a random start
-    uint32_t hit;    // that met a failure of the history
-    uint32_t needed; // the `runs` of run_history_odds; 0 if unknown
+    uint32_t runs; // with a random or scheduled start
+    uint32_t hit;  // that met a failure of the history
+    bool is_weighted;
 };
 
-// Whether there are runs with random starts, and too few of them met a failure.
+// Whether there are runs with plain random starts, and too few of them met a failure.
 bool run_hits_are_few(struct run_hits hits);
-
-// What the lists of a history say about a job that starts anywhere in it. No seed changes that.
-struct run_history_odds {
-    double share;            // of the starts that meet a failure or an outage
-    double failures_per_run; // the mean number of listed failures during the fault-free job
-    uint32_t runs;           // that very probably have enough hits
-};
-// The scenario must have `history-start: random`. `duration_ns` is the fault-free duration.
-struct run_history_odds run_history_odds(const struct scenario *scenario, int64_t duration_ns);
-// The runs that a scenario needs for its history, by the shortest duration that its job can have.
-// It is 0 without random starts.
-uint32_t run_history_runs(const struct scenario *scenario);
-
+// Whether no start can meet a failure, which only a schedule can achieve.
+bool run_hits_are_impossible(struct run_hits hits);
 // Appends "26 of 400 runs (6.5%) met a failure of the history".
 void run_hits_describe(struct run_hits hits, struct util_text *text);
-// Appends "only 5 of 100 runs met a failure of the history; about 600 runs are needed".
+// Appends "only 5 of 100 runs met a failure of the history".
 void run_hits_describe_lack(struct run_hits hits, struct util_text *text);
+// Appends a share in percent, with two significant digits if it is small: "0.0035%".
+void run_add_share(double share, struct util_text *text);
 
-// Appends where the run with the config's seed starts, and whether it passes the history's end.
-// It appends nothing without `history-start`.
-void run_describe_start(const struct model_config *config, int64_t duration_ns,
+// The mean number of listed failures during a job of this duration, which starts at random or on a
+// schedule.
+double run_history_failures_per_run(const struct model_config *config, int64_t duration_ns);
+
+// Appends where a run of this duration starts, and whether it passes the history's end. It appends
+// nothing without `history-start`.
+void run_describe_start(const struct model_config *config, int64_t start_ns, int64_t duration_ns,
                         struct util_text *text);
+// The same for a run with its result, and with its weight.
+void run_describe_own_start(const struct model_config *config, const struct model_result *result,
+                            struct util_text *text);
 // The same for many runs, the longest of which has this duration.
 void run_describe_starts(const struct model_config *config, int64_t duration_ns,
                          struct util_text *text);

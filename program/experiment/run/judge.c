@@ -208,7 +208,11 @@ static void doubt_faults(const struct scenario *scenario, const struct run_tally
                      scenario->expects ? "expect:" : "recovery is");
     if (run_hits_are_few(tally->hits)) {
         run_hits_describe_lack(tally->hits, &line);
+        util_text_add(&line, tally->keeps_starts ? "" : "; " RUN_HITS_REMEDY);
         run_add_new_lines(&j->doubts, "", util_text_string(&line));
+    } else if (run_hits_are_impossible(tally->hits) && tally->lacks_injection) {
+        util_text_add(&line, "no start meets a failure of the history; use --failure crash");
+        run_add_new_lines(&j->doubts, "", tally->has_failure_types ? "" : util_text_string(&line));
     } else if (lacks_fault(scenario, tally)) {
         util_text_char(&line, '\'');
         util_shown(&line, tally->absent);

@@ -16,6 +16,7 @@ static void count_causes(struct run_many_summary *s, const struct run_record *re
 
         s->causes[c].runs += ns > 0 || attempts > 0 ? 1 : 0;
         s->causes[c].attempts += attempts;
+        ns = run_weighted_round(run_record_weighted(record, MODEL_METRIC_FIRST_CAUSE + c));
         s->causes[c].total_ns = add(s->causes[c].total_ns, (uint64_t)ns);
     }
 }

@@ -29,7 +29,7 @@ struct run_many { // everything here is borrowed
 struct run_many_cause {
     uint32_t runs; // in which it occurred
     uint64_t attempts;
-    int64_t total_ns; // at most INT64_MAX
+    int64_t total_ns; // with the weights of the runs; at most INT64_MAX
 };
 
 #define RUN_MANY_FINDINGS_MAX 64u
@@ -46,7 +46,6 @@ struct run_many_summary {
     uint64_t worst_seed;                    // the largest delay, or makespan
     int64_t longest_ns;               // of any run, even if it did not finish
     struct run_summary overall;
-    struct run_spread hit_delay; // of the random starts that met a failure of the history
     struct run_many_cause causes[MODEL_CAUSE_COUNT];
     struct run_backlog backlog;
     struct run_violation findings[RUN_MANY_FINDINGS_MAX]; // they borrow from the records
@@ -54,7 +53,7 @@ struct run_many_summary {
     bool bug; // a finding that no active policy explains
 };
 
-// Everything of the summary but `overall` and `hit_delay`, which stats_many_summarize adds
+// Everything of the summary but `overall`, which stats_many_summarize adds
 // (experiment/statistics/compare.h).
 void run_many_count(const struct run_many *many, struct run_many_summary *summary);
 

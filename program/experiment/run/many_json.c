@@ -123,7 +123,8 @@ static void put_summary(struct util_json *json, const struct run_many *many,
     run_fault_counts_json(&many->faults, json);
     if (many->scenario->config.history.is_random) {
         util_json_put_object(json, "metrics_if_hit");
-        put_metric(json, &s->hit_delay, RUN_COST_EFFECTIVE_DELAY);
+        put_metric(json, &s->overall.hit_delay, RUN_COST_EFFECTIVE_DELAY);
+        put_metric(json, &s->overall.hit_lost_work, RUN_COST_LOST_WORK);
         util_json_end_object(json);
     }
     run_bounds_json(many->bounds, many->scenario->n_statistical_bounds, json);

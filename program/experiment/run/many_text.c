@@ -64,7 +64,7 @@ static void add_verdict(const struct run_many *many, const struct run_many_summa
         run_hits_describe_lack(many->faults.hits, &words);
         util_text_char(&words, '.');
         describe_bad_share(&s->overall.outcomes, &words);
-    } else if (many->faults.hits.runs > 0) {
+    } else if (many->faults.hits.runs > 0 && !many->faults.hits.is_weighted) {
         run_hits_describe(many->faults.hits, &words);
         util_text_add(&words, ". ");
         run_summary_describe(&s->overall, style, &words);
@@ -133,8 +133,8 @@ static bool is_shown(enum run_cost metric, bool verbose)
                          metric == RUN_COST_MAKESPAN;
 }
 
-static void add_metrics(const struct run_many_summary *s, const struct util_style *style,
-                        struct document *document)
+static void add_metrics(const struct run_many_summary *s, bool has_history,
+                        const struct util_style *style, struct document *document)
 {
     struct util_text table = {0};
 
@@ -143,8 +143,8 @@ static void add_metrics(const struct run_many_summary *s, const struct util_styl
         if (is_shown(m, style->verbose)) {
             add_metric(style, &s->overall.costs[m], m, run_cost_label(m), &table);
         }
-        if (m == RUN_COST_EFFECTIVE_DELAY) {
-            add_metric(style, &s->hit_delay, m, "  if hit by the history", &table);
+        if (has_history && m == RUN_COST_EFFECTIVE_DELAY) {
+            add_metric(style, &s->overall.hit_delay, m, "  if hit by the history", &table);
         }
     }
     document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, "lrrrr", &table);
@@ -362,7 +362,7 @@ void run_many_report(const struct run_many *many, const struct run_many_summary 
 
     add_verdict(many, summary, style, &document);
     if (summary->n > 0) {
-        add_metrics(summary, style, &document);
+        add_metrics(summary, many->scenario->config.history.is_random, style, &document);
         add_causes(summary, style, &document);
         add_metric_notes(summary, style, &document);
     }

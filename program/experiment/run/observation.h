@@ -24,6 +24,13 @@ struct run_observation {
     int64_t busy_ns;  // the slot time of all attempts
     bool has_cost[RUN_OBSERVED_COSTS];
     int64_t costs[RUN_OBSERVED_COSTS];
+    bool is_weighted; // it started where it meets a failure; see models/faults/history.h
+    struct {          // the run from all other starts
+        double share; // 1 minus the weight; 0 without one
+        enum model_outcome outcome;
+        bool has_wrong_output, has_failover;
+        int64_t costs[RUN_OBSERVED_COSTS];
+    } spared;
 };
 
 // Flags that select runs. 0 selects all.
@@ -37,6 +44,11 @@ void run_censor(struct run_observation *run);
 bool run_has_finished(const struct run_observation *run);
 // Whether a filter selects a run, and the run has a value for the cost.
 bool run_has_cost(const struct run_observation *run, enum run_cost cost, unsigned filter);
+// Returns the spared run of a weighted one.
+struct run_observation run_spared(const struct run_observation *run);
+// Returns a cost of a run and of its spared run. Each is null unless run_has_cost.
+struct run_weighted run_weighted_cost(const struct run_observation *run, enum run_cost cost,
+                                      unsigned filter);
 // Whether a run ends late or never. `deadline_ns` may be 0, which no run misses.
 bool run_misses_deadline(const struct run_observation *run, int64_t deadline_ns);
 

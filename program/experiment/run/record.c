@@ -103,11 +103,14 @@ void run_record_write(const struct run_view *run, struct util_text *bytes)
     facts.n_failovers = r->n_failovers;
     facts.n_findings = r->n_findings;
     facts.n_faults = r->n_fired;
+    facts.n_spared = r->history.n_spared;
+    facts.spared_state = (uint32_t)r->history.spared_state;
     add(bytes, &facts, sizeof(facts));
     write_lost(run, bytes);
     add(bytes, r->failovers, r->n_failovers * sizeof(*r->failovers));
     write_findings(r, bytes);
     write_faults(run, bytes);
+    add(bytes, r->history.spared, facts.n_spared * sizeof(*r->history.spared));
 }
 
 bool run_record_read(struct run_record *record, const void *bytes, size_t size)
@@ -116,6 +119,7 @@ bool run_record_read(struct run_record *record, const void *bytes, size_t size)
     size_t lost;
     size_t failovers;
     size_t findings;
+    size_t faults;
     unsigned char *memory;
 
     memset(record, 0, sizeof(*record));
@@ -126,8 +130,9 @@ bool run_record_read(struct run_record *record, const void *bytes, size_t size)
     lost = facts->n_lost * sizeof(*record->lost);
     failovers = facts->n_failovers * sizeof(*record->failovers);
     findings = facts->n_findings * sizeof(*record->findings);
+    faults = facts->n_faults * sizeof(*record->faults);
     size -= sizeof(*facts);
-    if (size != lost + failovers + findings + facts->n_faults * sizeof(*record->faults)) {
+    if (size != lost + failovers + findings + faults + facts->n_spared * sizeof(*record->spared)) {
         return false;
     }
     memory = util_malloc(size + 1);
@@ -137,6 +142,7 @@ bool run_record_read(struct run_record *record, const void *bytes, size_t size)
     record->failovers = (const void *)(memory + lost);
     record->findings = (const void *)(memory + lost + failovers);
     record->faults = (const void *)(memory + lost + failovers + findings);
+    record->spared = (const void *)(memory + lost + failovers + findings + faults);
     return true;
 }
 

@@ -59,6 +59,8 @@ struct run_record_facts {
     uint32_t n_failovers;
     uint32_t n_findings;
     uint32_t n_faults;
+    uint32_t n_spared;     // 0, or MODEL_METRIC_COUNT for a weighted run
+    uint32_t spared_state; // enum model_job_state
 };
 
 struct run_record {
@@ -67,6 +69,7 @@ struct run_record {
     const struct model_failover *failovers;
     const struct run_record_finding *findings;
     const struct run_record_fault *faults; // in the order of the scenario
+    const int64_t *spared;                 // as in struct model_result
     uint32_t position; // model_crash_position in a stratified set of runs; otherwise 0
     void *memory;
 };

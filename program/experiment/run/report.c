@@ -714,7 +714,7 @@ static void report_page(const struct run_view *run, const struct util_style *sty
     util_page_init(&page, text, style);
     util_text_init(&words);
     report_verdict(&page, run, &words);
-    run_describe_start(&run->scenario->config, run->result->makespan_ns, &words);
+    run_describe_own_start(&run->scenario->config, run->result, &words);
     if (words.size > 0) {
         run_report_paragraph(&page, "Start", UTIL_PLAIN, &words);
     }

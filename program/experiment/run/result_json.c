@@ -250,6 +250,7 @@ static void write_history(const struct model_result *r, struct util_json *json)
         util_json_put_string(json, "start", scenario_time_text(r->history.start_ns).text);
         util_json_put_i64(json, "start_ns", r->history.start_ns);
         util_json_put_u64(json, "failures", r->history.failures);
+        util_json_put_optional(json, "weight_nano", r->history.is_weighted, r->history.weight_nano);
         util_json_end_object(json);
     }
 }

@@ -8,6 +8,7 @@
 #include "experiment/run/storage_faults.h"
 #include "hazards/print.h"
 #include "loader/failure.h"
+#include "models/faults/history.h"
 #include "models/run.h"
 #include "util/units.h"
 
@@ -133,7 +134,8 @@ static void describe_finished(const struct run_view *run, struct util_text *text
 static void describe_moved_faults(const struct run_view *run, struct util_text *text)
 {
     if (!run->faultless_known && run->result->state == MODEL_JOB_TIMEOUT &&
-        model_needs_makespan(&run->scenario->config)) {
+        model_needs_makespan(&run->scenario->config) &&
+        !model_history_is_alone(&run->scenario->config)) {
         util_text_add(text, " The job does not finish even without faults, so a fault's time in "
                             "percent is a share of the time until the limit.");
     }

@@ -16,18 +16,24 @@
 // --- the value of a run --------------------------------------------------------------------------
 
 // A statistic takes the values of database_metric_sql, so that it equals that of a database.
-static struct run_value read_metric(const struct run_record *record,
-                                    const struct model_metric *metric)
+static struct run_weighted read_metric(const struct run_record *record,
+                                       const struct model_metric *metric)
 {
-    const bool is_delay_of_failed = metric->id == MODEL_METRIC_job_delay_ns &&
-                                    run_record_outcome(record) == MODEL_OUTCOME_FAILED;
+    struct run_weighted figure = run_record_weighted(record, metric->id);
 
-    return run_record_metric(record,
-                             is_delay_of_failed ? MODEL_METRIC_effective_delay_ns : metric->id);
+    if (metric->id == MODEL_METRIC_job_delay_ns) {
+        const struct run_weighted delay =
+            run_record_weighted(record, MODEL_METRIC_effective_delay_ns);
+
+        figure.own = run_record_outcome(record) == MODEL_OUTCOME_FAILED ? delay.own : figure.own;
+        figure.spared = run_record_spared_outcome(record) == MODEL_OUTCOME_FAILED ? delay.spared
+                                                                                  : figure.spared;
+    }
+    return figure;
 }
 
-struct run_value stats_bound_value(const struct model_metric *metric, enum model_outcome outcome,
-                                   struct run_value stored)
+static struct run_value prolong_unfinished(const struct model_metric *metric,
+                                           enum model_outcome outcome, struct run_value stored)
 {
     bool has_ended = outcome != MODEL_OUTCOME_FAILED && outcome != MODEL_OUTCOME_HUNG;
 
@@ -36,18 +42,26 @@ struct run_value stats_bound_value(const struct model_metric *metric, enum model
                : (struct run_value){.value = STATS_BOUND_ENDLESS};
 }
 
-// Gives a value the unit of the bound's limits. Returns false if it is unknown.
-static bool scale(const struct scenario_expectation *expectation, struct run_value value,
-                  const struct run_value *whole, int64_t *scaled)
+struct run_weighted stats_bound_value(const struct model_metric *metric, enum model_outcome outcome,
+                                      enum model_outcome spared_outcome, struct run_weighted stored)
 {
-    *scaled = value.value;
+    stored.own = prolong_unfinished(metric, outcome, stored.own);
+    stored.spared = prolong_unfinished(metric, spared_outcome, stored.spared);
+    return stored;
+}
+
+// Gives a value the unit of the bound's limits.
+static struct run_value scale(const struct scenario_expectation *expectation,
+                              struct run_value value, struct run_value whole)
+{
     if (value.null || !expectation->is_share) {
-        return !value.null;
+        return value;
     }
-    if (whole->value > 0) {
-        *scaled = llround(fmin((double)value.value / (double)whole->value * 1e9, SHARE_MAX));
+    if (whole.value > 0) {
+        value.value = llround(fmin((double)value.value / (double)whole.value * 1e9, SHARE_MAX));
     }
-    return !whole->null;
+    value.null = whole.null;
+    return value;
 }
 
 static bool holds(const struct scenario_expectation *expectation, double value)
@@ -69,12 +83,13 @@ static uint32_t count_runs_needed(const struct scenario_statistic *statistic)
     return statistic->kind == SCENARIO_QUANTILE ? (uint32_t)fmin(round(1 / tail), 1e9) : 2;
 }
 
-static double compute(const struct scenario_statistic *statistic, const int64_t *values, uint32_t n)
+static double compute(const struct scenario_statistic *statistic, const struct run_weighted *values,
+                      uint32_t n)
 {
     struct stats_sample sample;
     struct stats_moments moments;
 
-    stats_sample_init(&sample, values, n);
+    stats_sample_init_weighted(&sample, values, NULL, n);
     stats_sample_moments(&sample, &moments);
     double value = statistic->kind == SCENARIO_MEAN ? moments.mean
                    : statistic->kind == SCENARIO_MAX
@@ -84,19 +99,25 @@ static double compute(const struct scenario_statistic *statistic, const int64_t 
     return value;
 }
 
-static void judge(const struct scenario_expectation *expectation, const int64_t *values, uint32_t n,
-                  struct run_bound *bound)
+static void judge(const struct scenario_expectation *expectation, const struct run_weighted *values,
+                  uint32_t n, struct run_bound *bound)
 {
     double value = compute(&expectation->statistic, values, n);
     double longest = 0; // of the runs that ended
     uint32_t n_endless = 0;
 
     for (uint32_t i = 0; i < n; i++) {
-        n_endless += values[i] == STATS_BOUND_ENDLESS;
-        longest = fmax(longest, values[i] == STATS_BOUND_ENDLESS ? 0 : (double)values[i]);
+        const int64_t own = values[i].own.value;
+        const int64_t spared = values[i].spared_share > 0 ? values[i].spared.value : own;
+
+        n_endless += own == STATS_BOUND_ENDLESS || spared == STATS_BOUND_ENDLESS;
+        longest = fmax(longest, own == STATS_BOUND_ENDLESS ? 0 : (double)own);
+        longest = fmax(longest, spared == STATS_BOUND_ENDLESS ? 0 : (double)spared);
     }
     bound->runs = n;
-    bound->has_value = n_endless == 0 || value <= longest;
+    // A small weight must not make the mean of such a run finite.
+    bound->has_value =
+        n_endless == 0 || (expectation->statistic.kind == SCENARIO_QUANTILE && value <= longest);
     bound->value = llround(fmin(value, 9e18));
     bound->state = holds(expectation, bound->has_value ? value : (double)INFINITY)
                        ? RUN_BOUND_MET
@@ -123,7 +144,8 @@ static void doubt(const struct scenario_expectation *expectation,
         util_text_add(&reason, "some runs were cut off");
     } else if (run_hits_are_few(runs->faults.hits)) {
         run_hits_describe_lack(runs->faults.hits, &reason);
-    } else if (run_fault_counts_are_zero(&runs->faults)) {
+    } else if (run_fault_counts_are_zero(&runs->faults) &&
+               !run_hits_are_impossible(runs->faults.hits)) {
         util_text_add(&reason, RUN_BOUND_NO_FAULT);
     }
     if (bound->state == RUN_BOUND_MET && reason.size > 0) {
@@ -133,16 +155,20 @@ static void doubt(const struct scenario_expectation *expectation,
 }
 
 struct run_bound stats_bound_test(const struct scenario_expectation *expectation,
-                                  const struct run_value *values, const struct run_value *wholes,
+                                  const struct run_weighted *values,
+                                  const struct run_weighted *wholes,
                                   const struct stats_bound_runs *runs)
 {
     struct run_bound bound = run_bound_untested(expectation, "");
     uint32_t needed = count_runs_needed(&expectation->statistic);
-    int64_t *scaled = util_calloc((size_t)runs->n + 1, sizeof(*scaled));
+    struct run_weighted *scaled = util_calloc((size_t)runs->n + 1, sizeof(*scaled));
     uint32_t n_unknown = 0;
 
     for (uint32_t i = 0; i < runs->n; i++) {
-        n_unknown += !scale(expectation, values[i], &wholes[i], &scaled[i]);
+        scaled[i] = (struct run_weighted){scale(expectation, values[i].own, wholes[i].own),
+                                          scale(expectation, values[i].spared, wholes[i].spared),
+                                          values[i].spared_share};
+        n_unknown += scaled[i].own.null;
     }
     if (runs->lacks_heap_model && bound.metric->known == MODEL_KNOWN_HEAP_MODEL) {
         run_bound_set_unmeasured(&bound);
@@ -167,16 +193,15 @@ struct run_bound *stats_bounds_test(const struct scenario *scenario,
 {
     struct run_bound *bounds =
         util_calloc((size_t)scenario->n_statistical_bounds + 1, sizeof(*bounds));
-    struct run_value *values = util_calloc(2 * (size_t)n + 1, sizeof(*values));
-    struct run_value *wholes = values + n;
+    struct run_weighted *values = util_calloc(2 * (size_t)n + 1, sizeof(*values));
+    struct run_weighted *wholes = values + n;
     struct stats_bound_runs runs = {
         .n = n,
         .obstacle = scenario->failure != NULL ? RUN_BOUND_OTHER_FAULTS : NULL,
-        .lacks_heap_model = n > 0 && records[0] != NULL && !run_record_has_heap_model(records[0]),
-        .faults.hits.needed = run_history_runs(scenario)};
+        .lacks_heap_model = n > 0 && records[0] != NULL && !run_record_has_heap_model(records[0])};
 
     for (uint32_t i = 0; i < n; i++) {
-        values[i].null = true;
+        values[i].own.null = true;
         if (records[i] != NULL) {
             run_fault_counts_add(&runs.faults, records[i]);
             runs.has_cut_off |= model_is_cut_off(records[i]->facts.diagnosis.root);
@@ -189,6 +214,7 @@ struct run_bound *stats_bounds_test(const struct scenario *scenario,
         for (uint32_t i = 0; i < n; i++) {
             if (records[i] != NULL) {
                 values[i] = stats_bound_value(metric, run_record_outcome(records[i]),
+                                              run_record_spared_outcome(records[i]),
                                               read_metric(records[i], metric));
             }
             if (records[i] != NULL && expectation->is_share) {

@@ -10,9 +10,11 @@
 // A job that fails or hangs has no duration. A statistic counts it as longer than every other.
 #define STATS_BOUND_ENDLESS (INT64_C(1) << 62)
 
-// Returns the value that a statistic takes for a run with this outcome and this stored value.
-struct run_value stats_bound_value(const struct model_metric *metric, enum model_outcome outcome,
-                                   struct run_value stored);
+// Returns the values that a statistic takes for a run and its spared run, which have these
+// outcomes.
+struct run_weighted stats_bound_value(const struct model_metric *metric, enum model_outcome outcome,
+                                      enum model_outcome spared_outcome,
+                                      struct run_weighted stored);
 
 struct stats_bound_runs { // what a bound must know of its runs besides their values
     uint32_t n;
@@ -25,7 +27,8 @@ struct stats_bound_runs { // what a bound must know of its runs besides their va
 // Tests a statistical bound on the values of the runs. `wholes` are those of scenario_metric_whole,
 // and are read only if the bound is a percentage.
 struct run_bound stats_bound_test(const struct scenario_expectation *expectation,
-                                  const struct run_value *values, const struct run_value *wholes,
+                                  const struct run_weighted *values,
+                                  const struct run_weighted *wholes,
                                   const struct stats_bound_runs *runs);
 // Tests each statistical bound of a scenario on its runs. A record that is NULL leaves them
 // untested. The caller frees the result.

@@ -17,17 +17,18 @@ void stats_sample_spread(const struct stats_sample *sample, struct run_spread *s
 
     stats_sample_moments(sample, &moments);
     stats_sample_mean_interval(sample, STATS_CONFIDENCE, &interval);
-    *spread = (struct run_spread){.n = sample->n,
-                                  .min = sample->min,
-                                  .max = sample->max,
-                                  .mean = moments.mean,
-                                  .sd = moments.sd,
-                                  .low_95 = interval.low,
-                                  .high_95 = interval.high,
-                                  .p5 = stats_sample_quantile(sample, 0.05),
-                                  .p50 = stats_sample_quantile(sample, 0.5),
-                                  .p95 = stats_sample_quantile(sample, 0.95),
-                                  .p99 = stats_sample_quantile(sample, 0.99)};
+    *spread =
+        (struct run_spread){.n = sample->n,
+                            .min = sample->min,
+                            .max = sample->max,
+                            .mean = moments.mean,
+                            .sd = sample->atoms != NULL ? stats_weighted_sd(sample) : moments.sd,
+                            .low_95 = interval.low,
+                            .high_95 = interval.high,
+                            .p5 = stats_sample_quantile(sample, 0.05),
+                            .p50 = stats_sample_quantile(sample, 0.5),
+                            .p95 = stats_sample_quantile(sample, 0.95),
+                            .p99 = stats_sample_quantile(sample, 0.99)};
 }
 
 // Runs without a position are not stratified.
@@ -65,20 +66,16 @@ struct run_spread stats_spread_of_means(double *means, uint32_t *positions, size
 struct run_spread stats_summarize_cost(const struct run_observation *runs, size_t n,
                                        enum run_cost cost, unsigned filter)
 {
-    int64_t *values = util_calloc(n + 1, sizeof(*values));
+    struct run_weighted *values = util_calloc(n + 1, sizeof(*values));
     uint32_t *positions = util_calloc(n + 1, sizeof(*positions));
     struct stats_sample sample;
     struct run_spread spread;
-    size_t known = 0;
 
     for (size_t i = 0; i < n; i++) {
-        if (run_has_cost(&runs[i], cost, filter)) {
-            values[known] = runs[i].costs[cost];
-            positions[known++] = runs[i].position;
-        }
+        values[i] = run_weighted_cost(&runs[i], cost, filter);
+        positions[i] = runs[i].position;
     }
-    stats_sample_init(&sample, values, known);
-    sample.positions = if_stratified(positions);
+    stats_sample_init_weighted(&sample, values, positions, n);
     stats_sample_spread(&sample, &spread);
     stats_sample_release(&sample);
     free(positions);
@@ -94,8 +91,24 @@ struct run_outcomes stats_summarize_outcomes(const struct run_observation *runs,
         run_outcomes_add(&outcomes, runs[i].outcome, runs[i].cause);
         outcomes.has_early_cut |= runs[i].is_cut_early;
         outcomes.left_rows += runs[i].has_wrong_output && !run_has_finished(&runs[i]);
+        outcomes.is_weighted |= runs[i].is_weighted;
+        outcomes.weighted_hits += runs[i].is_weighted && runs[i].is_hit;
+        outcomes.hit_sum += (1 - runs[i].spared.share) * runs[i].is_hit;
+        outcomes.bad_sum +=
+            (1 - runs[i].spared.share) * (runs[i].outcome != MODEL_OUTCOME_FINISHED) +
+            runs[i].spared.share * (runs[i].spared.outcome != MODEL_OUTCOME_FINISHED);
     }
     return outcomes;
+}
+
+double stats_spared_share(const struct run_observation *runs, size_t n)
+{
+    double sum = 0;
+
+    for (size_t i = 0; i < n; i++) {
+        sum += runs[i].spared.share;
+    }
+    return n > 0 ? sum / (double)n : 0;
 }
 
 void stats_summarize_runs(const struct run_observation *runs, size_t n, int64_t deadline_ns,
@@ -104,8 +117,15 @@ void stats_summarize_runs(const struct run_observation *runs, size_t n, int64_t 
     *summary = (struct run_summary){.outcomes = stats_summarize_outcomes(runs, n),
                                     .deadline_ns = deadline_ns};
     for (size_t i = 0; i < n; i++) {
-        summary->deadline_missed += run_misses_deadline(&runs[i], deadline_ns);
+        const struct run_observation spared = run_spared(&runs[i]);
+        const bool is_late = run_misses_deadline(&runs[i], deadline_ns);
+
+        summary->deadline_missed += is_late;
+        summary->late_sum += (1 - runs[i].spared.share) * is_late +
+                             runs[i].spared.share * run_misses_deadline(&spared, deadline_ns);
     }
+    summary->hit_delay = stats_summarize_cost(runs, n, RUN_COST_EFFECTIVE_DELAY, RUN_HIT);
+    summary->hit_lost_work = stats_summarize_cost(runs, n, RUN_COST_LOST_WORK, RUN_HIT);
     for (enum run_cost cost = 0; cost < RUN_COST_COUNT; cost++) {
         summary->costs[cost] = stats_summarize_cost(runs, n, cost, 0);
     }
@@ -141,9 +161,6 @@ void stats_many_summarize(const struct run_many *many, struct run_many_summary *
 
     run_many_count(many, summary);
     stats_summarize_runs(runs, n, many->deadline_ns, &summary->overall);
-    if (many->scenario->config.history.is_random) {
-        summary->hit_delay = stats_summarize_cost(runs, n, RUN_COST_EFFECTIVE_DELAY, RUN_HIT);
-    }
     free(runs);
 }
 
@@ -236,7 +253,7 @@ static bool has_value(const struct run_observation *run, struct measure measure)
 static int64_t value_of(const struct run_observation *run, struct measure measure)
 {
     if (measure.least == MODEL_OUTCOME_FINISHED) {
-        return run->costs[measure.cost];
+        return run_weighted_round(run_weighted_cost(run, measure.cost, measure.filter));
     }
     return run->outcome >= measure.least || (measure.counts_leftovers && run->has_wrong_output);
 }
@@ -387,6 +404,7 @@ void stats_compare_runs_with(const struct run_observation *baseline, size_t n_ba
 
     *comparison = (struct stats_comparison){
         .is_paired = p.is_paired,
+        .spared_share = stats_spared_share(baseline, n_baseline),
         .pairs = (uint32_t)p.n[p.n[BASELINE] < p.n[CANDIDATE] ? BASELINE : CANDIDATE]};
     if ((parts & STATS_COMPARE_OUTCOMES) != 0) {
         compare_outcomes(&p, MODEL_OUTCOME_FAILED, false, &comparison->bad);
@@ -554,7 +572,8 @@ double stats_slowdown(const struct stats_comparison *comparison)
                                                           : 0;
 }
 
-double stats_negligible_ns(double duration_ns)
+double stats_negligible_ns(double duration_ns, double spared_share)
 {
-    return fmax(1e9, duration_ns / 1000); // a second, or a thousandth of the job
+    // A second, or a thousandth of the job, in each run that meets a failure.
+    return fmax(1e9, duration_ns / 1000) * (1 - spared_share);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The summary of a set of runs and the comparison of two sets, shared by all commands.
+// The summary of a set of runs and the comparison of two sets, shared by all commands. Costs
+// follow the weights of the runs. Counts of outcomes do not, so that no rare risk is rounded away.
 #ifndef RECOUP_EXPERIMENT_STATISTICS_COMPARE_H
 #define RECOUP_EXPERIMENT_STATISTICS_COMPARE_H
 
@@ -21,6 +22,8 @@ struct run_spread stats_summarize_cost(const struct run_observation *runs, size_
                                        enum run_cost cost, unsigned filter);
 // Counts the outcomes of n runs.
 struct run_outcomes stats_summarize_outcomes(const struct run_observation *runs, size_t n);
+// The mean share of the starts that n weighted runs leave to their spared runs; otherwise 0.
+double stats_spared_share(const struct run_observation *runs, size_t n);
 // Summarizes n runs. `deadline_ns` may be 0.
 void stats_summarize_runs(const struct run_observation *runs, size_t n, int64_t deadline_ns,
                           struct run_summary *summary);
@@ -67,6 +70,7 @@ struct stats_shift {
 struct stats_comparison {
     uint32_t pairs; // seeds for which both runs exist, or the size of the smaller set
     bool is_paired; // false: the sets share no seed, and `added` and `removed` are net counts
+    double spared_share;          // of the baseline of a single job, as by stats_spared_share
     struct stats_shift bad;       // failed, hung or wrong output
     struct stats_shift hung;      // hung or wrong output, which raise no alarm on a cluster
     struct stats_shift wrong;     // wrong output
@@ -108,7 +112,7 @@ void stats_compare_jobs(const struct stats_cell *baseline, const struct stats_ce
                         uint32_t n, struct stats_comparison *comparison);
 
 // A gain in time below this is not worth a change for a job of this duration, however clear it is.
-double stats_negligible_ns(double duration_ns);
+double stats_negligible_ns(double duration_ns, double spared_share);
 // No command recommends a change that prolongs the run without a failure by more than this share.
 #define STATS_SLOWDOWN_MAX 0.05
 // The share by which the candidate prolongs the fault-free run; 0 if that is not known.

@@ -35,6 +35,7 @@ void stats_sample_release(struct stats_sample *sample)
 {
     free(sample->above);
     free(sample->sorted);
+    free(sample->atoms);
     memset(sample, 0, sizeof(*sample));
 }
 
@@ -173,6 +174,9 @@ double stats_sample_quantile(const struct stats_sample *sample, double share)
     if (sample->n == 0) {
         return STATS_UNKNOWN;
     }
+    if (sample->atoms != NULL) {
+        return stats_weighted_quantile(sample, share);
+    }
     return (double)sample->base +
            gsl_stats_quantile_from_sorted_data(sample->sorted, 1, sample->n, share);
 }
@@ -211,6 +215,10 @@ void stats_sample_quantile_interval(const struct stats_sample *sample, double sh
     *interval = (struct stats_interval){-HUGE_VAL, HUGE_VAL};
     if (n == 0) {
         *interval = (struct stats_interval){STATS_UNKNOWN, STATS_UNKNOWN};
+        return;
+    }
+    if (sample->atoms != NULL) {
+        *interval = stats_weighted_quantile_interval(sample, share, confidence);
         return;
     }
     low = binomial_quantile(n, share, miss);            // P(B <= low - 1) < miss

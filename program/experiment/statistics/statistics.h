@@ -15,12 +15,20 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "experiment/run/columns.h"
+
 #define STATS_UNKNOWN ((double)NAN) // what the runs cannot tell
 #define STATS_CONFIDENCE 0.95       // of every interval for which nothing else was asked
 
 enum stats_method {     // for the degrees of freedom of an interval
     STATS_STUDENT,      // for means
     STATS_SATTERTHWAITE // for paired differences: fewer if a few values dominate
+};
+
+struct stats_atom { // a value of a weighted sample
+    int64_t value;
+    double share; // of the whole distribution
+    size_t run;
 };
 
 // Observations of one metric. Doubles keep their distance from the smallest observation, so that
@@ -35,10 +43,18 @@ struct stats_sample {
     // Of a stratified sample: model_crash_position of each observation, borrowed. Otherwise NULL.
     const uint32_t *positions;
     enum stats_method method;
+    // Only if some observation has a weight: the distribution, ascending. `above` then has each
+    // run's contribution to the mean, so the moments describe the error of that mean.
+    struct stats_atom *atoms;
+    size_t n_atoms;
 };
 
 // Copies n observations. To be released; n may be 0.
 void stats_sample_init(struct stats_sample *sample, const int64_t *values, size_t n);
+// The same for runs that can have weights. Skips those without any value, also in `positions`. That
+// may be NULL, and becomes the sample's unless its first entry is 0.
+void stats_sample_init_weighted(struct stats_sample *sample, const struct run_weighted *values,
+                                uint32_t *positions, size_t n);
 void stats_sample_release(struct stats_sample *sample); // accepts a zeroed one
 
 struct stats_interval {
@@ -84,6 +100,11 @@ double stats_sample_quantile(const struct stats_sample *sample, double share);
 // infinite.
 void stats_sample_quantile_interval(const struct stats_sample *sample, double share,
                                     double confidence, struct stats_interval *interval);
+// The standard deviation, a quantile and its interval for a sample with `atoms`.
+double stats_weighted_sd(const struct stats_sample *sample);
+double stats_weighted_quantile(const struct stats_sample *sample, double share);
+struct stats_interval stats_weighted_quantile_interval(const struct stats_sample *sample,
+                                                       double share, double confidence);
 // The fewest runs with which such an interval is bounded on both sides (72 for 0.95 at 95 %).
 uint64_t stats_quantile_runs_needed(double share, double confidence);
 

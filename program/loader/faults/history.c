@@ -14,6 +14,8 @@
 #include "util/units.h"
 
 #define KEY "history-start"
+#define SAMPLING_KEY "history-sampling"
+#define STARTS_MAX 1000000                 // of a schedule
 #define LEAD_MIN_NS (7 * 24 * NS_PER_HOUR) // by which a start may always precede the first date
 
 static const char *time_text(struct scenario_loader *loader, int64_t time_ns)
@@ -21,24 +23,61 @@ static const char *time_text(struct scenario_loader *loader, int64_t time_ns)
     return scenario_copy_text(&loader->memory, scenario_time_text(time_ns).text);
 }
 
+static bool bind_time(struct scenario_loader *loader, const struct scenario_node *node,
+                      const char *path, const char *expected, int64_t *time_ns)
+{
+    const char *text = node->kind == SCENARIO_NODE_SCALAR ? node->text : "";
+    if (text[0] < '0' || text[0] > '9') {
+        scenario_error(loader, node->place, "%s must be %s", path, expected);
+        return false;
+    }
+    if (!scenario_law_value(loader, node, SCENARIO_LAW_TIME, time_ns)) {
+        return false;
+    }
+    scenario_record(loader, path, time_text(loader, *time_ns), node);
+    return true;
+}
+
+static void bind_schedule(struct scenario_loader *loader, const struct scenario_node *map)
+{
+    static const char period[] = "a positive duration such as '1 d'";
+    const struct scenario_node *first = scenario_node_find(map, "first");
+    const struct scenario_node *every = scenario_node_find(map, "every");
+    struct model_history *history = &loader->draft.config.history;
+    if (first == NULL || every == NULL || map->first->next->next != NULL) {
+        scenario_error(loader, map->place,
+                       "a schedule must have exactly the keys 'first' and 'every'; write '" KEY
+                       ": {first: 2027-01-01T02:00:00Z, every: 1 d}'");
+        return;
+    }
+    history->is_random = true;
+    (void)bind_time(loader, first, KEY ".first",
+                    "a time such as '2 h', or a date such as 2027-01-01T02:00:00Z",
+                    &history->start_ns);
+    if (bind_time(loader, every, KEY ".every", period, &history->every_ns) &&
+        (history->every_ns <= 0 || scenario_time_is_date(history->every_ns))) {
+        scenario_error(loader, every->place, KEY ".every must be %s", period);
+    }
+}
+
 void scenario_bind_history_start(struct scenario_loader *loader)
 {
     const struct scenario_node *node = scenario_node_find(loader->root, KEY);
     struct model_history *history = &loader->draft.config.history;
+    history->has_start = node != NULL;
     if (node == NULL) {
         return;
     }
-    const char *text = node->kind == SCENARIO_NODE_SCALAR ? node->text : "";
-    history->has_start = true;
-    history->is_random = strcmp(text, "random") == 0;
-    if (history->is_random) {
-        scenario_record(loader, KEY, text, node);
-    } else if (text[0] < '0' || text[0] > '9') {
-        scenario_error(loader, node->place,
-                       KEY " must be random, a time such as '36 h', or a date such as "
-                           "2027-01-31T14:05:00Z");
-    } else if (scenario_law_value(loader, node, SCENARIO_LAW_TIME, &history->start_ns)) {
-        scenario_record(loader, KEY, time_text(loader, history->start_ns), node);
+    if (node->kind == SCENARIO_NODE_MAP) {
+        bind_schedule(loader, node);
+    } else if (node->kind == SCENARIO_NODE_SCALAR && strcmp(node->text, "random") == 0) {
+        history->is_random = true;
+        scenario_record(loader, KEY, node->text, node);
+    } else {
+        (void)bind_time(loader, node, KEY,
+                        "random, a time such as '36 h', a date such as 2027-01-31T14:05:00Z, or a "
+                        "schedule such as {first: DATE, every: 1 d}",
+                        &history->start_ns);
     }
 }
 
@@ -251,7 +290,7 @@ static void check_span(struct scenario_loader *loader, struct scenario_place pla
                        "the history spans from %s to %s; write all its times as dates, or all as "
                        "durations",
                        first, last);
-    } else if (history->is_random) {
+    } else if (model_history_repeats(history)) {
         check_length(loader, place);
         warn_of_separate_lists(loader, place);
     } else if (is_outside(&loader->draft.config)) {
@@ -262,19 +301,27 @@ static void check_span(struct scenario_loader *loader, struct scenario_place pla
     }
 }
 
+// The key of what follows from the lists alone in the command's memo.
+static const char *key_of_lists(struct scenario_loader *loader)
+{
+    const struct model_config *config = &loader->draft.config;
+    struct scenario_buffer key = {0};
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        if (config->faults[i].is_recorded) {
+            scenario_buffer_print(&loader->memory, &key, "list %" PRIx64 " %" PRId64 " ",
+                                  config->faults[i].lists_digest, config->faults[i].longest_ns);
+        }
+    }
+    return key.text;
+}
+
 // Takes the measures from the command's memo if it has seen the same lists.
 static void measure(struct scenario_loader *loader)
 {
     struct model_config *config = &loader->draft.config;
     struct util_memo *memo = util_held_memo(loader->held);
-    struct scenario_buffer key = {0};
-    for (uint32_t i = 0; i < config->n_faults; i++) {
-        if (config->faults[i].is_recorded) {
-            scenario_buffer_print(&loader->memory, &key, "list %" PRIx64 " ",
-                                  config->faults[i].lists_digest);
-        }
-    }
-    const struct model_history *kept = util_memo_find(memo, key.text);
+    const char *key = key_of_lists(loader);
+    const struct model_history *kept = util_memo_find(memo, key);
     if (kept != NULL) {
         config->history.first_ns = kept->first_ns;
         config->history.last_ns = kept->last_ns;
@@ -283,7 +330,126 @@ static void measure(struct scenario_loader *loader)
     }
     model_history_measure(config);
     if (memo != NULL) {
-        util_memo_add(memo, key.text, &config->history, sizeof(config->history));
+        util_memo_add(memo, key, &config->history, sizeof(config->history));
+    }
+}
+
+// --- the starts ----------------------------------------------------------------------------------
+
+// A schedule ends with the history.
+static void count_starts(struct scenario_loader *loader, struct scenario_place place)
+{
+    struct model_history *history = &loader->draft.config.history;
+    const int64_t end_ns = model_history_end_ns(&loader->draft.config);
+    const int64_t latest_ns = end_ns > history->last_ns ? end_ns - 1 : history->last_ns;
+    const int64_t n = (latest_ns - history->start_ns) / history->every_ns + 1;
+    if (n > STARTS_MAX) {
+        scenario_error(loader, place,
+                       "the schedule has %" PRId64 " starts within the history, but the limit is "
+                       "%d; write '" KEY ": random'",
+                       n, STARTS_MAX);
+        return;
+    }
+    history->n_starts = (uint32_t)n;
+}
+
+// Such a scenario asks what that one failure costs. Weighted starts would add another to each run.
+static bool has_timed_failure(const struct model_config *config)
+{
+    for (const struct model_fault *f = config->faults; f < config->faults + config->n_faults; f++) {
+        if (f->process != MODEL_PROCESS_STORAGE &&
+            (f->trigger == MODEL_TRIGGER_AT || f->trigger == MODEL_TRIGGER_AT_SHARE)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum model_sampling choose_sampling(struct scenario_loader *loader)
+{
+    if (scenario_node_find(loader->root, SAMPLING_KEY) != NULL) {
+        return (enum model_sampling)loader->draft.sampling;
+    }
+    return has_timed_failure(&loader->draft.config) ? MODEL_SAMPLING_PLAIN
+                                                    : MODEL_SAMPLING_WEIGHTED;
+}
+
+static bool has_shorter_lead(const void *left, const void *right, const void *context)
+{
+    (void)context;
+    return ((const struct model_history_entry *)left)->lead_ns <
+           ((const struct model_history_entry *)right)->lead_ns;
+}
+
+static bool is_shorter(const void *left, const void *right, const void *context)
+{
+    (void)context;
+    return *(const int64_t *)left < *(const int64_t *)right;
+}
+
+static void sum_leads(struct scenario_loader *loader, struct model_history_entry *entries,
+                      uint32_t n)
+{
+    int64_t *leads_ns = scenario_allocate_array(&loader->memory, n, sizeof(*leads_ns));
+    for (uint32_t i = 0; i < n; i++) {
+        leads_ns[i] = entries[i].lead_ns;
+    }
+    util_sort(leads_ns, n, sizeof(*leads_ns), is_shorter, NULL);
+    for (uint32_t i = 0; i < n; i++) {
+        entries[i].lead_sum_ns = (i > 0 ? entries[i - 1].lead_sum_ns : 0) + leads_ns[i];
+    }
+}
+
+static void list_entries(struct scenario_loader *loader)
+{
+    struct model_config *config = &loader->draft.config;
+    struct model_history *history = &config->history;
+    size_t room = history->n_starts;
+    for (uint32_t i = 0; history->every_ns == 0 && i < config->n_faults; i++) {
+        room += config->faults[i].is_recorded ? config->faults[i].law.count : 0;
+    }
+    struct model_history_entry *entries =
+        scenario_allocate_array(&loader->memory, room, sizeof(*entries));
+    history->entries = entries;
+    history->n_entries = model_history_list_entries(config, entries);
+    if (history->every_ns > 0) {
+        util_sort(entries, history->n_entries, sizeof(*entries), has_shorter_lead, NULL);
+    } else {
+        sum_leads(loader, entries, history->n_entries);
+    }
+}
+
+static void find_entries(struct scenario_loader *loader)
+{
+    struct model_history *history = &loader->draft.config.history;
+    struct util_memo *memo = util_held_memo(loader->held);
+    const char *key = scenario_print(&loader->memory, "entries %" PRId64 " %" PRId64 " %s",
+                                     history->start_ns, history->every_ns, key_of_lists(loader));
+    const struct model_history *kept = util_memo_find(memo, key);
+    if (kept != NULL) {
+        history->entries = kept->entries;
+        history->n_entries = kept->n_entries;
+        return;
+    }
+    list_entries(loader);
+    if (memo != NULL) {
+        history->entries =
+            util_memo_copy(memo, history->entries, history->n_entries * sizeof(*history->entries));
+        util_memo_add(memo, key, history, sizeof(*history));
+    }
+}
+
+static void prepare_starts(struct scenario_loader *loader, struct scenario_place place)
+{
+    struct model_history *history = &loader->draft.config.history;
+    if (history->every_ns > 0 && loader->errors_total == 0) {
+        count_starts(loader, place);
+    }
+    if (history->is_random && loader->errors_total == 0) {
+        history->sampling = choose_sampling(loader);
+    }
+    if (history->sampling == MODEL_SAMPLING_WEIGHTED) {
+        find_entries(loader);
     }
 }
 
@@ -330,6 +496,7 @@ void scenario_check_history(struct scenario_loader *loader)
     }
     measure(loader);
     check_span(loader, node->place);
+    prepare_starts(loader, node->place);
     if (loader->has_offset_date && loader->zoneless_date.file != NULL) {
         scenario_warning(loader, loader->zoneless_date,
                          "a date here has no zone and is read as UTC, but others have an offset; "

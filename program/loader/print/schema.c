@@ -64,6 +64,10 @@ static void print_special(FILE *out, const struct scenario_option *row)
         fputs("}, ", out);
         section_reference(out, SCENARIO_SECTION_STORAGE);
         fputs("]", out);
+    } else if (root && strcmp(row->key, "history-start") == 0) {
+        fputs("\"type\": [\"string\", \"integer\", \"object\"], \"required\": [\"first\", "
+              "\"every\"], \"maxProperties\": 2",
+              out);
     } else if (row->section == SCENARIO_SECTION_STAGE && strcmp(row->key, "reading") == 0) {
         fputs("\"anyOf\": [{\"$ref\": \"#/definitions/duration\"}, {\"type\": \"string\", "
               "\"pattern\": \"^[0-9]+([.][0-9]+)? *%$\"}]",

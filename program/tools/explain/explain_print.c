@@ -404,7 +404,7 @@ static void print_outcome(const struct explain *e, struct util_page *page)
     run_diagnosis_describe(&e->scenario->config, &result->diagnosis, &text);
     run_describe_failure(e->scenario, &text);
     util_text_add(&text, result->history.has_start ? " " : "");
-    run_describe_start(&e->scenario->config, result->makespan_ns, &text);
+    run_describe_own_start(&e->scenario->config, result, &text);
     util_page_paragraph(page, "", 0, UTIL_PLAIN, &text);
     util_page_line(page);
 }

@@ -72,7 +72,8 @@ static bool clearly_rises(const struct stats_comparison *change, enum run_cost c
 {
     return change->costs[cost].clear &&
            change->costs[cost].mean >
-               stats_negligible_ns(change->costs[RUN_COST_FAULTLESS].baseline_mean) &&
+               stats_negligible_ns(change->costs[RUN_COST_FAULTLESS].baseline_mean,
+                                   change->spared_share) &&
            choice_prefer(change, cost) == STATS_CLEARLY_WORSE;
 }
 

@@ -7,17 +7,16 @@
 #include <string.h>
 
 #include "commands/advise/cells/cell.h"
-#include "experiment/run/history.h"
 #include "hazards/keys.h"
 #include "loader/flink_keys.h"
 #include "loader/redact.h"
 #include "loader/storage_profiles.h"
 #include "util/allocate.h"
 #include "util/json.h"
+#include "util/memory_limit.h"
 #include "util/names.h"
 
 #define CACHE_BYTES (UINT32_C(32) << 20) // about 20,000 runs
-#define HISTORY_RUNS_MAX 2000u
 
 // --- loading -------------------------------------------------------------------------------------
 
@@ -143,6 +142,29 @@ static bool varies_own_failure(const struct advise_job *job)
     return varies;
 }
 
+// Whether each start of a schedule is too far from the next failure. Only a run shows how long the
+// job takes. One that has no result is made again later, and its error is reported then.
+static bool avoids_history(const struct advise_job *job)
+{
+    const struct model_config *config = &job->scenario.config;
+    const struct model_run_options options = {.invariants = MODEL_INVARIANTS_OFF,
+                                              .omits_fingerprint = true};
+    struct model_result result = {0};
+    struct sim_arena arena;
+
+    if (config->history.every_ns == 0 || config->history.sampling != MODEL_SAMPLING_WEIGHTED ||
+        config->history.entries[0].lead_ns < job->context.job.min_duration_ns) {
+        return false;
+    }
+    sim_arena_init(&arena, util_memory_share(1));
+    const bool avoids = model_run_pair(config, &options, &arena, &result, NULL) == 0 &&
+                        result.history.weight_nano == 0;
+
+    model_result_release(&result);
+    sim_arena_release(&arena);
+    return avoids;
+}
+
 // A crash would drop what the user has written, or leave the bounds untested.
 static bool prefers_own_faults(const struct advise_job *job)
 {
@@ -155,7 +177,8 @@ static bool prefers_own_faults(const struct advise_job *job)
     if (varies_failure(job) && has_axis(job, "faults.0.at") && model_fault_follows_event(first)) {
         return false;
     }
-    return varies_own_failure(job) || scenario->config.history.has_start ||
+    return varies_own_failure(job) ||
+           (scenario->config.history.has_start && !avoids_history(job)) ||
            advise_job_varies(job, "history-start") ||
            (scenario_failure_changes(scenario, &job->input.failure) &&
             (scenario_has_many_failures(scenario) || scenario->n_statistical_bounds > 0 ||
@@ -186,7 +209,9 @@ enum advise_status advise_job_open(struct advise_job *job, const struct advise_i
         if (check_loaded(job, load(job, &job->scenario), &job->scenario)) {
             job->context = hazard_context_of_scenario(&job->scenario);
             job->input.rates.workers_per_node = job->scenario.config.cluster.workers_per_node;
-            job->history_runs = run_history_runs(&job->scenario);
+            if (job->input.rates.period_ns == 0) {
+                job->input.rates.period_ns = job->scenario.config.history.every_ns;
+            }
             note_storage(job, &original);
             choose_failure(job);
         }
@@ -237,15 +262,6 @@ uint32_t advise_many_runs(const struct advise_job *job)
     return share > advise_few_runs(job) ? share : advise_few_runs(job);
 }
 
-// Most starts in a history meet no failure. Beyond a limit, the user has to ask for the runs.
-uint32_t advise_runs_for_history(const struct advise_job *job, uint32_t usual)
-{
-    return job->fleet.simulate == NULL && job->history_runs > usual &&
-                   job->history_runs <= HISTORY_RUNS_MAX
-               ? job->history_runs
-               : usual;
-}
-
 uint32_t advise_variant_runs(const struct advise_job *job, const struct advise_variant *variant)
 {
     return variant->runs > 0 ? variant->runs : advise_few_runs(job);
@@ -253,7 +269,7 @@ uint32_t advise_variant_runs(const struct advise_job *job, const struct advise_v
 
 bool advise_has_history(const struct advise_job *job)
 {
-    return job->history_runs > 0 && job->fleet.simulate == NULL;
+    return job->scenario.config.history.is_random && job->fleet.simulate == NULL;
 }
 
 bool advise_has_month(const struct advise_job *job)

@@ -106,7 +106,6 @@ struct advise_job {
     char note[160]; // where the configuration contradicts the scenario, or ""
     // An axis changes a key of the failure itself, as "faults.0.at" does in a job without faults.
     bool varies_failure;
-    uint32_t history_runs; // as run_history_runs
     enum advise_status status;
     struct scenario rejected;
     struct advise_fleet fleet;    // n_jobs is 1 and `simulate` is NULL for a single job
@@ -134,11 +133,9 @@ void advise_job_execute(struct advise_job *job, struct experiment_table *table);
 // The runs of a cell, and those of one in which rare outcomes decide.
 uint32_t advise_few_runs(const struct advise_job *job);
 uint32_t advise_many_runs(const struct advise_job *job);
-// At least `usual`, and enough runs that some meet a failure of the job's history.
-uint32_t advise_runs_for_history(const struct advise_job *job, uint32_t usual);
 // The runs of a variant's cells.
 uint32_t advise_variant_runs(const struct advise_job *job, const struct advise_variant *variant);
-// Whether a single job starts at random times of a history, which then counts as a rate.
+// Whether a single job starts at random or on a schedule in a history, which then counts as a rate.
 bool advise_has_history(const struct advise_job *job);
 // Whether the job has rates or such a history, so that the advice estimates the cost of a month.
 bool advise_has_month(const struct advise_job *job);

@@ -38,8 +38,8 @@ static double cost_of(const struct run_observation *run, enum run_cost cost)
     return run->has_cost[cost] ? (double)run->costs[cost] : 0;
 }
 
-static void add_run(const struct estimation *e, struct seed_totals *sum, double weight,
-                    const struct run_observation *run)
+static void add_part(const struct estimation *e, struct seed_totals *sum, double weight,
+                     const struct run_observation *run)
 {
     const bool has_failed =
         run->outcome == MODEL_OUTCOME_FAILED || run->outcome == MODEL_OUTCOME_HUNG;
@@ -51,6 +51,15 @@ static void add_run(const struct estimation *e, struct seed_totals *sum, double 
     sum->of[ADVISE_TOTAL_LOST_NS] += weight * cost_of(run, RUN_COST_LOST_WORK);
     sum->of[ADVISE_TOTAL_DELAY_NS] += weight * cost_of(run, RUN_COST_EFFECTIVE_DELAY);
     sum->of[ADVISE_TOTAL_LOG_NANOUSD] += weight * cost_of(run, RUN_COST_PRICE);
+}
+
+static void add_run(const struct estimation *e, struct seed_totals *sum, double weight,
+                    const struct run_observation *run)
+{
+    const struct run_observation spared = run_spared(run);
+
+    add_part(e, sum, weight * (1 - run->spared.share), run);
+    add_part(e, sum, weight * run->spared.share, &spared);
 }
 
 // Adds the runs whose first failure has one type to n seeds. Returns false if some are missing.
@@ -209,8 +218,8 @@ static struct advise_monthly estimate_job(const struct estimation *e, uint32_t i
     }
     if (e->has_history) {
         month.failures_of[SCENARIO_FAILURE_SCENARIO] =
-            month.runs *
-            run_history_odds(&e->job->scenario, e->schedule->durations_ns[index]).failures_per_run;
+            month.runs * run_history_failures_per_run(&e->job->scenario.config,
+                                                      e->schedule->durations_ns[index]);
         month.failures += month.failures_of[SCENARIO_FAILURE_SCENARIO];
     }
     return is_complete ? month : (struct advise_monthly){.runs = 0};

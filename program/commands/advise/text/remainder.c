@@ -244,8 +244,8 @@ static void describe_hits(struct run_hits hits, struct util_text *text)
     if (run_hits_are_few(hits)) {
         util_text_add(text, "The sample is too small to show what the history costs: ");
         run_hits_describe_lack(hits, text);
-        util_text_add(text, " (--runs). ");
-    } else if (hits.runs > 0) {
+        util_text_add(text, "; " RUN_HITS_REMEDY ". ");
+    } else if (hits.runs > 0 && !hits.is_weighted) {
         run_hits_describe(hits, text);
         util_text_add(text, ". ");
     }

@@ -108,11 +108,6 @@ static void add_month(const struct advice *advice, const struct util_style *styl
     }
     if (advice->rows[ADVICE_AS_WRITTEN].month.runs > 0) {
         advice_add_months(advice, style, document);
-    } else if (advice_lacks_history_runs(advice)) {
-        document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
-                        "There is no monthly estimate, because few starts meet a failure of the "
-                        "history. It needs --runs %" PRIu32 ".",
-                        advice->job.history_runs);
     } else if (advice_exceeds_exposure(advice)) {
         document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
                         "There is no monthly estimate, because these rates give over %.0f "

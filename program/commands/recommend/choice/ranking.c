@@ -249,7 +249,8 @@ static double cost_of(const struct grid_point *point, enum grid_metric metric, d
 
     for (uint32_t m = 0; m < count_parts(point); m++) {
         const struct grid_point *part = part_of(point, m);
-        const double negligible_ns = stats_negligible_ns(mean_of(part, GRID_MAKESPAN));
+        const double negligible_ns = stats_negligible_ns(
+            mean_of(part, GRID_MAKESPAN), stats_spared_share(part->runs, part->n_runs));
 
         sum += log(fmax(mean_of(part, metric), fmax(1, negligible_ns))) +
                BYTES_EXPONENT * log(fmax(mean_of(part, GRID_BYTES), least_bytes)) +

@@ -49,12 +49,18 @@ uint32_t *recommend_positions(const struct grid *grid, const struct grid_point *
     return positions;
 }
 
+static struct run_value whole_price(double nanousd)
+{
+    return (struct run_value){.value = llround(fmax(-9e18, fmin(9e18, nanousd)))};
+}
+
 // Reads the goal in each run of a point. Rankings use the effective delay, so `delay` means that.
 static int read_costs(struct recommendation *r, const struct grid_point *point,
-                      const struct recommend_goal *goal, int64_t *costs)
+                      const struct recommend_goal *goal, struct run_weighted *costs)
 {
-    struct run_value *read = util_calloc(point->n_runs, sizeof(*read));
-    double *prices = util_calloc(point->n_runs, sizeof(*prices));
+    struct run_weighted *read = util_calloc(point->n_runs, sizeof(*read));
+    double *prices = util_calloc(2 * (size_t)point->n_runs, sizeof(*prices));
+    double *spared_prices = prices + point->n_runs;
     int code = SQLITE_OK;
 
     for (uint32_t t = 0; code == SQLITE_OK && t < goal->n_terms; t++) {
@@ -64,9 +70,15 @@ static int read_costs(struct recommendation *r, const struct grid_point *point,
         code = grid_read_metric(r->grid, point,
                                 is_delay ? scenario_metric_find("effective-delay") : metric, read);
         for (uint32_t i = 0; i < point->n_runs; i++) {
-            r->missing = r->missing == NULL && read[i].null ? metric : r->missing;
-            prices[i] += (double)read[i].value * goal->terms[t].nanousd;
-            costs[i] = goal->priced ? llround(fmax(-9e18, fmin(9e18, prices[i]))) : read[i].value;
+            r->missing = r->missing == NULL && read[i].own.null ? metric : r->missing;
+            prices[i] += (double)read[i].own.value * goal->terms[t].nanousd;
+            spared_prices[i] += (double)read[i].spared.value * goal->terms[t].nanousd;
+            costs[i] = read[i];
+            costs[i].own.null = costs[i].spared.null = false; // `missing` reports that
+            if (goal->priced) {
+                costs[i].own = whole_price(prices[i]);
+                costs[i].spared = whole_price(spared_prices[i]);
+            }
         }
     }
     free(read);
@@ -77,7 +89,7 @@ static int read_costs(struct recommendation *r, const struct grid_point *point,
 static struct recommend_measured measure_costs(const struct grid *grid,
                                                const struct grid_point *point,
                                                struct scenario_statistic statistic,
-                                               const int64_t *costs)
+                                               const struct run_weighted *costs)
 {
     struct recommend_measured measured = {.interval = {STATS_UNKNOWN, STATS_UNKNOWN},
                                           .worst = point};
@@ -85,8 +97,7 @@ static struct recommend_measured measure_costs(const struct grid *grid,
     struct stats_sample sample;
     struct run_spread spread;
 
-    stats_sample_init(&sample, costs, point->n_runs);
-    sample.positions = positions;
+    stats_sample_init_weighted(&sample, costs, positions, point->n_runs);
     if (statistic.kind == SCENARIO_MEAN) {
         stats_sample_spread(&sample, &spread);
         measured.value = spread.mean;
@@ -115,7 +126,7 @@ static int measure_parts(struct recommendation *r, const struct grid_point *poin
     *mean = (struct recommend_measured){0};
     for (uint32_t m = 0; code == SQLITE_OK && m < n; m++) {
         const struct grid_point *part = point->n_members > 0 ? point->members[m] : point;
-        int64_t *costs = util_calloc(part->n_runs, sizeof(*costs));
+        struct run_weighted *costs = util_calloc(part->n_runs, sizeof(*costs));
 
         code = read_costs(r, part, goal, costs);
         const struct recommend_measured own = measure_costs(r->grid, part, goal->statistic, costs);
@@ -136,10 +147,15 @@ static int measure_point(struct recommendation *r, const struct grid_point *sour
     struct recommend_measured highest = {0};
     struct recommend_measured mean;
 
-    point->costs = recommend_alloc(r, source->n_runs, sizeof(*point->costs));
-    int code = read_costs(r, source, &q->goal, point->costs);
+    struct run_weighted *costs = util_calloc(source->n_runs, sizeof(*costs));
+    int code = read_costs(r, source, &q->goal, costs);
 
-    point->goal = measure_costs(r->grid, source, q->goal.statistic, point->costs);
+    point->costs = recommend_alloc(r, source->n_runs, sizeof(*point->costs));
+    for (uint32_t i = 0; i < source->n_runs; i++) {
+        point->costs[i] = run_weighted_round(costs[i]);
+    }
+    point->goal = measure_costs(r->grid, source, q->goal.statistic, costs);
+    free(costs);
     if (code == SQLITE_OK && source->n_members > 0) {
         code = measure_parts(r, source, &q->goal, &highest, &mean);
         // The pooled runs give a mean a narrower interval than the parts do.

@@ -56,6 +56,7 @@ static bool check_answerable(struct recommendation *r)
         util_text_format(&database->message, "%s: no point can be judged, because ",
                          database->path);
         run_hits_describe_lack(faults->hits, &database->message);
+        util_text_add(&database->message, "; " RUN_HITS_REMEDY);
     }
     return !run_fault_counts_lack_hits(faults);
 }

@@ -34,7 +34,7 @@ static void describe_gap(const struct ranking *t, struct util_text *text)
         break;
     case RANKING_FEW_HITS:
         run_hits_describe_lack(ranking_sampled_point(t)->faults.hits, text);
-        util_text_add(text, " (--runs)");
+        util_text_add(text, "; " RUN_HITS_REMEDY);
         break;
     case RANKING_NO_FAILURE:
         util_text_add(text, "no run met a failure; add --failure crash");

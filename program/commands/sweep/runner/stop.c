@@ -7,6 +7,7 @@
 
 #include "commands/sweep/runner/parts.h"
 #include "database/query.h"
+#include "experiment/run/columns.h"
 #include "experiment/statistics/stopping.h"
 #include "util/allocate.h"
 
@@ -16,7 +17,9 @@ static size_t read_values(struct sweep_runner *runner, uint32_t point, int64_t *
     struct util_text sql = {0};
     size_t n = 0;
 
-    util_text_add(&sql, "SELECT value FROM (SELECT replication, ");
+    util_text_add(&sql, "SELECT value, spared, 1 - weight FROM (SELECT replication, weight, ");
+    database_spared_metric_sql(runner->sweep->replications.metric, &sql);
+    util_text_add(&sql, " AS spared, ");
     database_metric_sql(runner->sweep->replications.metric, &sql);
     util_text_add(&sql, " AS value FROM run WHERE point_id = ?1)"
                         " WHERE value IS NOT NULL ORDER BY replication");
@@ -24,7 +27,10 @@ static size_t read_values(struct sweep_runner *runner, uint32_t point, int64_t *
         DATABASE_PREPARE(&runner->database, util_text_string(&sql), runner->plan.point_ids[point]);
 
     while (n < most && database_statement_row(&s)) {
-        values[n++] = sqlite3_column_int64(s.statement, 0);
+        values[n++] = run_weighted_round(
+            (struct run_weighted){.own.value = sqlite3_column_int64(s.statement, 0),
+                                  .spared.value = sqlite3_column_int64(s.statement, 1),
+                                  .spared_share = sqlite3_column_double(s.statement, 2)});
     }
     (void)database_statement_release(&s);
     util_text_release(&sql);
