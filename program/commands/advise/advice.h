@@ -44,6 +44,8 @@ struct advice_row {
     struct advise_cells cells;
     struct choice_cell counts[SCENARIO_FAILURE_COUNT]; // whatever the user accepts
     double lost_ns[SCENARIO_FAILURE_COUNT], delay_ns[SCENARIO_FAILURE_COUNT]; // means
+    bool has_hits;                    // of a history, in weighted runs
+    double hit_lost_ns, hit_delay_ns; // the means of those
     double slowdown;
     struct advice_damage damage;
     struct advise_monthly month; // of a row that the user can choose; it has no runs without rates

@@ -140,6 +140,11 @@ void advice_measure_row(struct advice *advice, enum advice_row_id id)
 
         row->lost_ns[type] = mean_of(&summary, RUN_COST_LOST_WORK);
         row->delay_ns[type] = mean_of(&summary, RUN_COST_EFFECTIVE_DELAY);
+        if (summary.outcomes.weighted_hits > 0 && advice->job.fleet.n_jobs == 1) {
+            row->has_hits = true;
+            row->hit_lost_ns = summary.hit_lost_work.mean;
+            row->hit_delay_ns = summary.hit_delay.n > 0 ? summary.hit_delay.mean : 0;
+        }
     }
     row->slowdown = advise_slowdown(&advice->job, advice->rows[ADVICE_CURRENT].cells.of[NONE],
                                     row->cells.of[NONE]);

@@ -49,10 +49,12 @@ static void describe_runs(const struct settings_builder *b, struct util_text *te
         util_text_format(text, " to %u", most);
     }
     util_text_add(text, most == 1 ? " run" : " runs");
-    util_text_format(text, " with %s%s",
-                     has_one_type ? scenario_failure_info(setup->failure)->phrase
-                                  : "the simulated faults",
-                     has_others ? ", or with the failure that a column names" : "");
+    util_text_add(text, " with ");
+    if (!grid_describe_history(grid, text)) {
+        util_text_add(text, has_one_type ? scenario_failure_info(setup->failure)->phrase
+                                         : "the simulated faults");
+    }
+    util_text_add(text, has_others ? ", or with the failure that a column names" : "");
     util_text_add(text, grid->has_usual_io ? ". I/O is that of a run without a failure." : ".");
     if (setup->moment[0] != '\0') {
         util_text_format(text, " Every run has its failure %s.", setup->moment);

@@ -42,6 +42,35 @@ void grid_describe(const struct grid_point *point, const struct util_style *styl
     run_summary_describe(&summary, style, text);
 }
 
+bool grid_describe_history(const struct grid *grid, struct util_text *text)
+{
+    const struct grid_point *point = NULL;
+
+    for (const struct grid_point *p = grid->points; p < grid->points + grid->n_points; p++) {
+        if (p->n_runs > 0 && !p->outcomes.is_weighted) {
+            return false;
+        }
+        point = p->n_runs > 0 && (point == NULL || p->is_fixed) ? p : point;
+    }
+    if (point == NULL) {
+        return false;
+    }
+    util_text_add(text, "the history, per run");
+    if (point->n_members > 0 || grid->n_conditions > 1) {
+        return true;
+    }
+    const struct run_spread delay = grid_summarize(point, GRID_DELAY, RUN_HIT);
+
+    util_text_add(text, " (it hits ");
+    run_add_share(point->outcomes.hit_sum / point->outcomes.runs, text);
+    if (delay.n > 0) {
+        util_text_format(text, " and delays those by %s",
+                         run_mean(NULL, RUN_COST_EFFECTIVE_DELAY, &delay).text);
+    }
+    util_text_char(text, ')');
+    return true;
+}
+
 // --- averages over points ------------------------------------------------------------------------
 
 static bool same_seeds(const struct grid_point *a, const struct grid_point *b)

@@ -323,6 +323,9 @@ bool grid_misses_bound(const struct grid_point *point);
 // Appends a point's bad outcomes and mean costs, as run_summary_describe does.
 void grid_describe(const struct grid_point *point, const struct util_style *style,
                    struct util_text *text);
+// If all runs are weighted, appends "the history, per run" with the share and the delay of its
+// hits. Otherwise returns false.
+bool grid_describe_history(const struct grid *grid, struct util_text *text);
 // Describes a metric in the runs that `filter` selects (enum run_filter).
 struct run_spread grid_summarize(const struct grid_point *point, enum grid_metric metric,
                                  unsigned filter);

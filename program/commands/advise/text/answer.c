@@ -89,6 +89,40 @@ static void describe_gain(const struct advice *advice, struct util_text *text)
     util_text_char(text, '.');
 }
 
+static struct advice_words word_mean(enum run_cost cost, const struct run_spread *spread)
+{
+    return advice_amount(run_cost_unit(cost, spread->mean), spread->mean);
+}
+
+static void describe_history(const struct advice *advice, struct util_text *text)
+{
+    const struct advice_effect *effect = &advice->effects[SCENARIO_FAILURE_SCENARIO];
+    const struct run_summary *after = &effect->recommended;
+
+    if (!after->outcomes.is_weighted) {
+        return;
+    }
+    util_text_char(text, ' ');
+    run_outcomes_describe_hits(&after->outcomes, text);
+    if (after->hit_delay.n == 0) {
+        util_text_add(text, ", so only the usual failure types test recovery.");
+        return;
+    }
+    const struct advice_words delay = word_mean(RUN_COST_EFFECTIVE_DELAY, &after->hit_delay);
+
+    util_text_format(text, ". A hit %scosts about %s", advice->plan.n_findings > 0 ? "then " : "",
+                     delay.text);
+    if (effect->change.costs[RUN_COST_EFFECTIVE_DELAY].clear && effect->current.hit_delay.n > 0) {
+        util_text_format(text, " (now %s)",
+                         word_mean(RUN_COST_EFFECTIVE_DELAY, &effect->current.hit_delay).text);
+    }
+    util_text_format(
+        text, " and %s, or %s and %s per run.",
+        word_mean(RUN_COST_LOST_WORK, &after->hit_lost_work).text,
+        word_mean(RUN_COST_EFFECTIVE_DELAY, &after->costs[RUN_COST_EFFECTIVE_DELAY]).text,
+        word_mean(RUN_COST_LOST_WORK, &after->costs[RUN_COST_LOST_WORK]).text);
+}
+
 static void describe_cost(const struct advice *advice, struct util_text *text)
 {
     const double *before_ns = advice->rows[ADVICE_AS_WRITTEN].delay_ns;
@@ -304,7 +338,10 @@ static void describe_advice(const struct advice *advice, const char *subject,
     if (!is_unfinished) {
         describe_remaining_failures(advice, text);
     }
-    add_if_room(advice, describe_gain, wrong.size, text);
+    describe_history(advice, text);
+    if (advice->effects[SCENARIO_FAILURE_SCENARIO].recommended.outcomes.weighted_hits == 0) {
+        add_if_room(advice, describe_gain, wrong.size, text);
+    }
     add_if_room(advice, describe_cost, wrong.size, text);
     util_text_format(text, "%s%s", wrong.size > 0 ? " " : "", util_text_string(&wrong));
     util_text_release(&wrong);
@@ -420,6 +457,7 @@ void advice_add_answer(const struct advice *advice, const char *subject, struct 
         return;
     } else if (advice_asks_to_decide(advice)) {
         describe_decision(advice, subject, &text);
+        describe_history(advice, &text);
     } else {
         describe_advice(advice, subject, &text);
     }

@@ -37,7 +37,8 @@ static bool costs_more(const struct advice *advice, enum scenario_failure_type t
                                 : advise_compare_job(advice->rows[ADVICE_AS_WRITTEN].cells.of[type],
                                                      advice->rows[shown].cells.of[type], 0);
 
-    return change.costs[cost].clear && change.costs[cost].mean >= NOTABLE_NS;
+    return change.costs[cost].clear &&
+           change.costs[cost].mean >= NOTABLE_NS * (1 - change.spared_share);
 }
 
 bool advice_adds_delay(const struct advice *advice, enum scenario_failure_type type)
@@ -131,12 +132,20 @@ static void add_type(const struct advice *advice, enum scenario_failure_type typ
     const struct choice_cell *a = &before->counts[type];
     const struct choice_cell *b = &after->counts[type];
 
-    util_text_format(text, "%s%s", scenario_failure_row_label(type),
+    // Like every other line, that of a history shows what one failure costs.
+    const bool is_hit = type == SCENARIO_FAILURE_SCENARIO && before->has_hits && after->has_hits;
+
+    util_text_format(text, "%s%s", is_hit ? "Hit by the history" : scenario_failure_row_label(type),
                      advice_gets_worse(advice, type) ? " " WORSE_MARK : "");
     add_pair(advice_percent(choice_share(a, a->failed)), advice_percent(choice_share(b, b->failed)),
              text);
     if (shows_wrong_output(advice)) {
         add_pair(word_wrong(advice, a), word_wrong(advice, b), text);
+    }
+    if (is_hit) {
+        add_costs(advice, (double[]){before->hit_lost_ns, after->hit_lost_ns},
+                  (double[]){before->hit_delay_ns, after->hit_delay_ns}, text);
+        return;
     }
     add_costs(advice, (double[]){before->lost_ns[type], after->lost_ns[type]},
               (double[]){before->delay_ns[type], after->delay_ns[type]}, text);

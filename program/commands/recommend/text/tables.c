@@ -18,6 +18,7 @@
 #define FEW_CONDITIONS 4u
 #define HEADING_COLUMNS_MAX 27u
 #define OBJECTIONS_MAX 4u
+#define DECIMALS_MAX 6
 #define TAB DOCUMENT_CELL
 #define UNIT DOCUMENT_UNIT
 
@@ -50,10 +51,23 @@ struct util_unit sweep_find_unit(const struct grid *grid, enum grid_metric metri
 
 // --- cells ---------------------------------------------------------------------------------------
 
+// A rare history costs little per run, and its rows must still differ.
+static int count_decimals(const struct grid_point *point, double size)
+{
+    int decimals = size >= 100 ? 0 : size >= 10 ? 1 : 2;
+
+    while (point->outcomes.is_weighted && size > 0 && size < pow(10, 1 - decimals) &&
+           decimals < DECIMALS_MAX) {
+        decimals++;
+    }
+    return decimals;
+}
+
 void table_add_mean(const struct grid_point *point, enum grid_metric metric, struct util_unit unit,
                     struct util_text *text)
 {
     const double value = point->all[metric].mean / unit.size;
+    const int decimals = count_decimals(point, fabs(value));
 
     util_text_add(text, TAB);
     if (point->all[metric].n == 0) {
@@ -62,11 +76,8 @@ void table_add_mean(const struct grid_point *point, enum grid_metric metric, str
     }
     // The delay of a run that was cut off is only a lower bound.
     util_text_format(text, "%s%.*f",
-                     metric == GRID_DELAY && point->outcomes.has_early_cut ? ">" : "",
-                     fabs(value) >= 100  ? 0
-                     : fabs(value) >= 10 ? 1
-                                         : 2,
-                     fabs(value) >= 0.005 ? value : 0);
+                     metric == GRID_DELAY && point->outcomes.has_early_cut ? ">" : "", decimals,
+                     fabs(value) >= pow(10, -decimals) / 2 ? value : 0);
 }
 
 static void add_io(const struct grid_point *point, struct util_text *text)
@@ -426,6 +437,9 @@ static void describe_failure(const struct grid *grid, const struct grid_setup *s
         has_one_type &=
             axis->n_values < 2 || (strcmp(axis->path, "failure") != 0 &&
                                    (setup->adds_failure || strncmp(axis->path, "faults", 6) != 0));
+    }
+    if (grid_describe_history(grid, text)) {
+        return;
     }
     util_text_add(text, has_one_type          ? scenario_failure_info(setup->failure)->phrase
                         : setup->n_faults > 0 ? "the simulated faults"
