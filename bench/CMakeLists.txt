@@ -20,6 +20,8 @@ if(RECOUP_TESTS)
     if(NOT RECOUP_SANITIZE)
         recoup_test(bench.advise_quick IN release PYTHON advise.py --recoup ${recoup} --quick)
         recoup_test(bench.tune_quick IN release PYTHON tune.py --recoup ${recoup} --quick)
+        recoup_test(bench.rare_history_quick IN release PYTHON rare_history.py --recoup ${recoup}
+            --quick)
         recoup_test(bench.history_quick IN release PYTHON history.py --recoup ${recoup} --quick)
         recoup_test(bench.sweep_cost_quick IN release
             PYTHON sweep_cost.py --recoup ${recoup} --quick)

@@ -149,6 +149,9 @@ def frame(database: File) -> pandas.DataFrame:
     A job's sweep also runs the current configuration without the fixes. These rows have
     fixes == 'none' and no values on the other axes, so groupby does not mix them into a setting.
     For the same reason, the runs of the timeout tables are left out; settings() has their means.
+
+    With a failure history, all rows are runs that it hits, and 'weight' is their share of all runs.
+    The mean lost work per run is then (weight * job_lost_work_ns).mean(), as in settings().
     """
     import pandas
 

@@ -4,14 +4,14 @@
 
     test_history_costs.py RECOUP SEEDS HISTORIES
 
-The true cost comes from a script that shifts the list for each start, without `history-start`.
+The true cost comes from a script that shifts the list for each start, without `history-start`, or
+from plain starts.
 """
 import bisect
 import csv
 import os
 import pathlib
 import random
-import re
 import statistics
 import sys
 
@@ -39,6 +39,9 @@ FLINK_DEFAULTS = {'high-availability.type': 'zookeeper',
                   'high-availability.storageDir': 'hdfs:///ha'}
 LOSSES = '{at: {trace: losses.csv, column: time_s}, terminate: taskmanager}'
 CRASHES = '{at: {trace: crashes.csv, column: time_s}, kill: jobmanager}'
+OUTAGES = ('{at: {trace: outages.csv, column: time_s}, freeze: jobmanager, '
+           'for: {trace: outages.csv, column: length_s}}')
+PLAIN = '--set', 'history-sampling=plain'
 RUNS = 1200
 HOUR_S = 3600
 DAY_S = 24 * HOUR_S
@@ -82,34 +85,87 @@ class Means(Case):
             delays_s.append(run['job']['effective_delay_ns'] / 1e9)
         return statistics.fmean(delays_s), 1.96 * statistics.stdev(delays_s) / n_starts**0.5
 
-    def read_interval(self, runs, seed):
-        """The printed mean and margin in seconds; None if the screen calls the sample too small."""
-        screen = self.recoup('run', 'job.yaml', '--runs', runs, '--seed', seed, codes=(0, 1, 4))
-        if 'too small' in screen:
-            return None
-        unit, mean, margin = re.search(r'effective delay \((\w+)\) (\S+) ± (\S+)', screen).groups()
-        return [float(value) * {'s': 1, 'min': 60}[unit] for value in (mean, margin)]
+    def read_interval(self, runs, seed, *words):
+        """The mean delay in seconds and its margin, as the database has them."""
+        (self.folder / 'runs.db').unlink(missing_ok=True)
+        self.output('run', 'job.yaml', '--runs', runs, '--seed', seed, '--invariants', 'off',
+                    '--db', 'runs.db', *words, codes=(0, 1))
+        return self.sql('runs.db', 'SELECT mean / 1e9, (high_95 - mean) / 1e9 FROM v_summary '
+                                   "WHERE metric = 'effective-delay'")[0]
 
-    def compare(self, times_s, sizes):
+    def check_intervals(self, true_s, true_margin_s):
+        intervals = [self.read_interval(40, seed) for seed in range(2, SEEDS + 2)]
+        # A small sample of plain runs is too vague to judge the intervals by.
+        slack_s = true_margin_s if SEEDS < 100 else 0
+        n_wrong = sum(abs(mean_s - true_s) > margin_s + slack_s for mean_s, margin_s in intervals)
+        means_s = [mean_s for mean_s, _ in intervals]
+        share = self.json('run', 'job.yaml', '--runs', 40,
+                          codes=(0, 1))['summary']['hit_share_nano'] / 1e9
+        print(f'{share:.3%} hit: true {true_s:.4g} ± {true_margin_s:.2g} s, weighted '
+              f'{statistics.fmean(means_s):.4g} s, {n_wrong} of {SEEDS} intervals miss')
+        self.assertLessEqual(n_wrong, max(2, SEEDS // 10))
+        self.assertAlmostEqual(statistics.fmean(means_s), true_s,
+                               delta=true_margin_s + 3 * statistics.stdev(means_s) / SEEDS**0.5)
+
+    def compare(self, times_s):
         self.configure(workspace.ADVISED)
-        true_s, true_margin_s = self.shift_by_script(times_s, 200 * SEEDS)
+        true_s, true_margin_s = self.shift_by_script(times_s, min(200 * SEEDS, 20_000))
         self.record('losses.csv', times_s)
         self.describe(LOSSES)
-        mean_s, margin_s = self.read_interval(200 * SEEDS, 1)
-        print(f'script {true_s:.1f} ± {true_margin_s:.1f} s, run {mean_s:.1f} ± {margin_s:.1f} s')
-        self.assertAlmostEqual(mean_s, true_s, delta=margin_s + true_margin_s)
-        # A small sample of the script is too vague to judge the intervals by.
-        slack_s = true_margin_s if SEEDS < 100 else 0
-        for runs in sizes:
-            printed = [self.read_interval(runs, seed) for seed in range(2, SEEDS + 2)]
-            given = [interval for interval in printed if interval is not None]
-            n_wrong = sum(abs(mean_s - true_s) > margin_s + slack_s for mean_s, margin_s in given)
-            print(f'{runs} runs: {SEEDS - len(given)} too small, {n_wrong} of {len(given)} wrong')
-            self.assertLessEqual(n_wrong, max(2, SEEDS // 10))
-        self.assertGreater(len(given), SEEDS // 2)
+        self.check_intervals(true_s, true_margin_s)
+
+    def compare_spaced(self, fault, write_history, spacings_s):
+        """Incidents that no run meets two of cost in inverse proportion to the history's period.
+
+        So plain runs in the densest history also give the true cost of the rarer ones.
+        """
+        self.configure(workspace.ADVISED)
+        self.describe(fault)
+        plain = None
+        for spacing_s in spacings_s:
+            times_s = sorted(set(write_history(spacing_s)))
+            period_s = (times_s[-1] - times_s[0]) * len(times_s) / (len(times_s) - 1)
+            plain = plain or [period_s * value for value in
+                              self.read_interval(100 * SEEDS, 1, *PLAIN)]
+            with self.subTest(spacing_s):
+                self.check_intervals(*(value / period_s for value in plain))
+
+    def write_bursts(self, spacing_s):
+        generator = random.Random(2)
+        times_s = [number * spacing_s + wave * 300 for number in range(12)
+                   for wave in range(generator.choice((1, 1, 2, 4)))
+                   for _ in range(generator.choice((1, 2, 8)))]
+        self.record('losses.csv', times_s)
+        return times_s
+
+    def write_outages(self, spacing_s):
+        generator = random.Random(3)
+        times_s = [number * spacing_s for number in range(6)]
+        self.write('outages.csv', 'time_s,length_s\n' + ''.join(
+            f'{time_s},{generator.choice((20, 300, 1500))}\n' for time_s in times_s))
+        return times_s
+
+    def test_rare_bursts(self):
+        self.compare_spaced(LOSSES, self.write_bursts, (3 * HOUR_S, 10 * DAY_S, 220 * DAY_S))
+
+    def test_rare_outages(self):
+        self.compare_spaced(OUTAGES, self.write_outages, (3 * HOUR_S, 250 * DAY_S))
+
+    def compare_plain(self, faults):
+        self.configure(workspace.ADVISED)
+        self.describe(faults)
+        self.check_intervals(*self.read_interval(100 * SEEDS, 1, *PLAIN))
+
+    def test_frequent_failures(self):
+        self.record('losses.csv', sorted(random.Random(4).sample(range(DAY_S), 125)))
+        self.compare_plain(LOSSES)
+
+    def test_a_crash_at_a_rate_beside_the_history(self):
+        self.record('losses.csv', draw_bursts(random.Random(5), 7, 6))
+        self.compare_plain(LOSSES + ', {every: {exponential: {mean: 2 h}}, kill: jobmanager}')
 
     def test_bursts(self):
-        self.compare(draw_bursts(random.Random(1), 14, 3), (40, 240, 600))
+        self.compare(draw_bursts(random.Random(1), 14, 3))
 
     def test_real_failure_records(self):
         data = os.environ.get('RECOUP_TEST_DATA')
@@ -118,12 +174,12 @@ class Means(Case):
         with pathlib.Path(data, 'lanl', 'lanl_min.csv').open() as stream:
             times_s = [60 * int(row['start_min_since_1996']) for row in csv.DictReader(stream)
                        if row['system'] == '18']
-        self.compare(sorted(times_s), (40, 400, 800))
+        self.compare(sorted(times_s))
 
 
 class Tuning(Case):
     def measure(self):
-        runs = self.json('run', 'job.yaml', '--runs', RUNS, codes=(0, 1))['runs']
+        runs = self.json('run', 'job.yaml', '--runs', RUNS, *PLAIN, codes=(0, 1))['runs']
         return (sum(run['outcome'] != 'finished' for run in runs),
                 sum(run['metrics']['job_wrong_output'] > 0 for run in runs),
                 {run['seed']: run['metrics']['effective_delay_ns'] / 1e9 for run in runs

@@ -3,7 +3,6 @@
 """`history-start` places a job in a failure history, in every command."""
 import datetime
 import itertools
-import re
 
 import workspace
 
@@ -22,6 +21,7 @@ SPOT = '{name: spot, at: {trace: spot.csv, column: time}, kill: taskmanager}'
 MINUTES = [100, 100, 100, 220, 223, 400, 400, 580]  # their mean gap is 2 h
 NEW_YEAR_S = 1798761600  # 2027-01-01T00:00:00Z
 SECOND_NS = 10**9
+PLAIN = 'history-sampling: plain\n'
 
 
 def date(minute, layout='%Y-%m-%dT%H:%M:%SZ', offset_h=0):
@@ -37,7 +37,7 @@ class Case(workspace.Workspace):
         self.history(f'{minute} min' for minute in MINUTES)
 
     def output(self, *words, codes=None):
-        # Most starts meet no failure, and such runs cannot tell.
+        # A run that meets no failure cannot tell.
         return super().output(*words, codes=(0, 4) if codes in (None, (0,)) else codes)
 
     def describe(self, start, faults=SPOT, more=''):
@@ -62,12 +62,13 @@ class Starts(Case):
         self.describe('218 min', f'{SPOT}, {crash.format("50 min, 226 min")}')
         started = self.json('run', 'job.yaml')
         self.assertEqual(started['history'], {'start': '218 min', 'start_ns': 218 * 60 * SECOND_NS,
-                                              'failures': 3})
+                                              'failures': 3, 'weight_nano': None})
         self.history(f'{minute - 218} min' for minute in MINUTES if minute >= 218)
         self.describe('0 s', f'{SPOT}, {crash.format("8 min, 1 d")}')
         self.assertEqual(started['job'], self.json('run', 'job.yaml')['job'])
 
-    def test_random_starts_cover_the_history_evenly(self):
+    def test_plain_starts_cover_the_history_evenly(self):
+        self.describe('random', more=PLAIN)
         period_s = 60 * (580 - 100 + 120)
         starts_s = [run['history_start_ns'] // SECOND_NS for run in self.runs(40)]
         strata = [(start_s - 60 * (100 - 120)) % period_s * 40 // period_s for start_s in starts_s]
@@ -82,8 +83,8 @@ class Starts(Case):
         self.assertEqual(first['fingerprint'], again['fingerprint'])
         self.assertIn(f'starts at {start}', self.recoup('explain', 'job.yaml', '--seed', seed))
 
-    def test_no_setting_or_added_failure_moves_a_start(self):
-        self.describe('random', SPOT + ', {at: {values: [20 h]}, kill: jobmanager}')
+    def test_no_setting_or_added_failure_moves_a_plain_start(self):
+        self.describe('random', SPOT + ', {at: {values: [20 h]}, kill: jobmanager}', PLAIN)
         starts = [[run['history_start_ns'] for run in self.runs(10, *words)]
                   for words in ((), ('--set', 'cluster.workers=2'), ('--failure', 'crash'))]
         self.assertEqual(starts, [starts[0]] * 3)
@@ -209,38 +210,29 @@ class Times(Case):
 
 
 class Answers(Case):
-    def test_run_counts_the_hits_and_asks_for_enough_runs(self):
-        self.describe('random', more='expect: {delay: {statistic: mean, at-most: 1 h}}')
+    def test_plain_starts_need_enough_hits(self):
+        self.describe('random', more=PLAIN + 'expect: {delay: {statistic: mean, at-most: 1 h}}')
         few = self.json('run', 'job.yaml', '--runs', 40, codes=(4,))['summary']
         self.assertEqual(few['statistical_bounds'][0]['result'], 'not-tested')
-        needed = few['history']['runs_needed']
         self.assertRegex(self.recoup('run', 'job.yaml', '--runs', 40, codes=(4,)),
-                         f'the sample is too small: .* {needed} runs are needed')
-        many = self.json('run', 'job.yaml', '--runs', needed)
+                         "the sample is too small: .* set 'history-sampling: weighted'")
+        many = self.json('run', 'job.yaml', '--runs', 600)
         delays_ns = [run['metrics']['effective_delay_ns'] for run in many['runs']
                      if run['metrics']['history_failures'] > 0]
-        self.assertEqual(many['summary']['history'],
-                         {'runs': needed, 'met_failure': len(delays_ns), 'runs_needed': None})
+        self.assertEqual(many['summary']['history'], {'runs': 600, 'met_failure': len(delays_ns)})
         self.assertAlmostEqual(many['summary']['metrics_if_hit']['effective_delay_ns']['mean'],
                                sum(delays_ns) / len(delays_ns), delta=1)
         self.assertEqual(many['summary']['statistical_bounds'][0]['result'], 'met')
 
-    def test_a_sweep_tunes_nothing_from_a_few_hits(self):
-        words = 'sweep', 'job.yaml', '--vary', 'min-pause=10s'
+    def test_a_sweep_tunes_nothing_from_a_few_plain_hits(self):
+        self.describe('random', more=PLAIN)
         # The advice has runs of its own, so the verdict does not depend on these.
-        screen = self.recoup(*words, '--runs', 10, '--db', 'few.db')
+        screen = self.recoup('sweep', 'job.yaml', '--vary', 'min-pause=10s', '--runs', 10,
+                             '--db', 'few.db')
         self.assertEqual(self.sql('few.db', 'SELECT verdict FROM decision'), [('few-hits',)])
         self.assertNotIn('snapshot.min-pause', screen)
         self.output('recommend', 'few.db', '--minimize', 'bytes', codes=(2,))
-        self.assertIn('runs are needed', self.errors)
-        self.output(*words, '--runs', re.search(r'(\d+) runs are needed', screen)[1],
-                    '--db', 'more.db')
-        self.output(*words, '--db', 'default.db')
-        for database in 'more.db', 'default.db':
-            self.assertIn(self.sql(database, 'SELECT status FROM decision')[0][0],
-                          ('keep', 'change'))
-        self.assertEqual(self.sql('default.db', 'SELECT max(n) FROM (SELECT count(DISTINCT '
-                                  'history_start_ns) AS n FROM run GROUP BY replication)'), [(1,)])
+        self.assertIn('history-sampling: weighted', self.errors)
 
     def test_starts_can_be_swept(self):
         self.history(map(date, MINUTES))
@@ -258,8 +250,8 @@ class Answers(Case):
             self.assertIn('Means with a JobManager crash', screen)
             self.assertNotIn('simulated faults', screen.lower())
 
-    def test_check_passes_only_with_enough_hits(self):
-        for runs, code in (('--seed', 1), 4), (('--runs', 20), 4), (('--runs', 400), 0):
+    def test_check_passes_only_with_many_starts(self):
+        for runs, code in (('--seed', 1), 4), (('--runs', 20), 0):
             self.output('bless', 'job.yaml', '--why', 'Test.', *runs)
             screen = self.recoup('check', 'job.yaml', codes=(code,))
             self.assertEqual('is not tested' in screen, code == 4)
@@ -267,8 +259,8 @@ class Answers(Case):
         self.assertIn("Scenario's faults", self.recoup('check', 'job.yaml', codes=(1,)))
 
     def test_check_applies_expect_to_every_start(self):
-        self.describe('random', more='expect: {delay: {at-most: 1 min}}')
-        self.output('run', 'job.yaml', codes=(4,))
+        self.describe('random', more='expect: {delay: {at-most: 5 min}}')
+        self.output('run', 'job.yaml', codes=(0,))
         self.output('bless', 'job.yaml', '--runs', 80, '--why', 'Test.')
         screen = self.output('check', 'job.yaml', codes=(1,))
         command = next(itertools.dropwhile(lambda line: 'reproduce: ' not in line,

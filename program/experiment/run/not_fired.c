@@ -99,7 +99,7 @@ void run_why_not_fired(const struct model_config *config, const struct model_res
                              ? "at the same instant"
                              : "earlier",
                          time);
-        if (fault->trigger == MODEL_TRIGGER_AT_TIMES) {
+        if (fault->trigger == MODEL_TRIGGER_AT_TIMES && !run_fault_has_random_time(config, fault)) {
             util_text_add(text, "; ");
             run_describe_late_list(fault, text);
         }

@@ -4,10 +4,9 @@
 import datetime
 import math
 import random
-import re
 import unittest
 
-from support import Case, unwrapped
+from support import Case
 
 JOB = """version: 1
 name: job
@@ -43,7 +42,8 @@ class History(Case):
         options = [f'--set=config.{line["key"]}={line["value"]}' for line in advice['lines']]
         for key, sets in ('month_today', []), ('month_with_lines', options):
             share = self.user.json('run', 'job.yaml', *sets, '--runs', 2000, '--seed', 4242,
-                                   '--deadline', '1h', '--invariants', 'off'
+                                   '--deadline', '1h', '--invariants', 'off',
+                                   '--set', 'history-sampling=plain'
                                    )['summary']['deadline_missed'] / 2000
             self.assertGreater(share, 0.01)
             margin = advice[key]['margins']['deadline_missed_milli'] / 1000
@@ -60,18 +60,11 @@ class History(Case):
         for name in 'remote-shuffle', 'stable-nodes':
             self.assertLess(remedies[name]['delay_ns'], advice['month_with_lines']['delay_ns'])
 
-    def test_too_few_runs_give_no_month_and_one_number_for_every_seed(self):
-        self.write_history(12)
-        needed = set()
-        for seed in 1, 2, 3:
-            screen = unwrapped(self.user.run('run', 'job.yaml', '--runs', 100, '--seed', seed,
-                                             codes=(0, 1)).stdout)
-            needed.add(re.search(r'(\d+) runs are needed', screen)[1])
-        for seed in 1, 2:
-            screen = unwrapped(self.user.run(*ADVISE, '--seed', seed, '--runs', 10).stdout)
-            self.assertNotIn('Per month', screen)
-            needed.add(re.search(r'It needs --runs (\d+)', screen)[1])
-        self.assertEqual(len(needed), 1, needed)
+    def test_a_rare_history_has_a_month_with_the_default_runs(self):
+        self.write_history(3)
+        months = [self.user.json(*ADVISE, '--seed', seed)['month_today'] for seed in (1, 2)]
+        self.assertGreater(months[0]['lost_work_ns'], 0)
+        self.assertAlmostEqual(months[0]['lost_work_ns'] / months[1]['lost_work_ns'], 1, delta=0.3)
 
 
 if __name__ == '__main__':

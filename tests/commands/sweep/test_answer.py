@@ -5,7 +5,6 @@ import html
 import pathlib
 import re
 import shlex
-import shutil
 import unittest
 
 from paste_jobs import draw_job
@@ -147,15 +146,6 @@ class Screens(Case):
         self.assertNotIn('random starts', screen)
         table = screen.partition('\n\n')[2]
         self.assertEqual([table.count(start) for start in starts], [1, 1])
-
-    def test_a_history_needs_the_same_runs_with_every_seed(self):
-        self.user.run('examples', 'examples')
-        shutil.copytree(self.user.folder / 'examples', self.user.folder, dirs_exist_ok=True)
-        self.user.write('job.yaml', self.user.read('spot.yaml'))
-        screens = (self.sweep_file({'min-pause': '10 s, 3 min'}, failure=None, runs=4, seed=seed)
-                   for seed in (1, 2))
-        self.assertEqual(*(re.search(r'about \d+ runs are needed', headline(screen))[0]
-                           for screen in screens))
 
     def test_runs_without_a_failure_say_so_at_the_top_of_the_report(self):
         self.assertIn('no run met a failure',
