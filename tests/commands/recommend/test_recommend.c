@@ -182,7 +182,7 @@ static void add_run(sqlite3 *connection, int point, int seed, const char *state,
             : i == RUN_COLUMN_job_failovers ? 1
                                             : 0;
 
-        if (delay < 0 && i == RUN_COLUMN_job_delay_ns) {
+        if ((delay < 0 && i == RUN_COLUMN_job_delay_ns) || i == RUN_COLUMN_history_weight_nano) {
             util_text_add(&sql, ", NULL");
         } else {
             util_text_format(&sql, ", %" PRId64, value);
