@@ -357,6 +357,13 @@ class Report(unittest.TestCase):
         svg = result.stdout.decode()
         return re.findall(r' cell"[^>]*><title>([^<]*)', svg), Page(svg).text()
 
+    def test_duplicate_rows_have_a_remedy_and_a_result_before_the_charts(self):
+        self.call('sweep', f'{self.source}/docs/examples/orders.yaml', '--runs=4', '--db=sink.db',
+                  '--set=job.stages.2.sink=kafka', '--vary=min-pause=10s')
+        _, text = self.page(os.path.join(self.folder, 'sink.db'))
+        self.assertRegex(text.partition('<figure>')[0],
+                         '(?s)<b>Remedy:</b>.*--accept SINK-TWICE</pre>.*<b>Result:</b>')
+
     def test_equal_figures_have_no_different_costs(self):
         self.call('sweep', f'{self.source}/docs/examples/daily.yaml', '--runs=10', '--db=steps.db')
         screen = self.call('recommend', 'steps.db', '--verbose').stdout.decode()

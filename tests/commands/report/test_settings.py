@@ -177,6 +177,10 @@ class Settings(unittest.TestCase):
         subtitle = ' '.join(words(svg, 'subtitle'))
         self.assertIn(re.search(r'Today, \S+ \w+ \w+', screen)[0], subtitle)
         self.assertIn('No point below has the advised options.', subtitle)
+        self.call('report', 'clicks.db')
+        page = (self.folder / 'clicks.html').read_text(encoding='utf-8')
+        for title in 'Compared settings', 'Where work and time are lost':
+            self.assertIn(f'{title} (not the advised options)', page)
 
     def test_a_tooltip_also_names_the_points_that_its_marker_covers(self):
         path = self.sweep('covered', {'min-pause': ['10 s', '3 min'],
