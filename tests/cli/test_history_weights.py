@@ -152,6 +152,13 @@ class Answers(Case):
         page = (self.folder / 'report.md').read_text()
         self.assertEqual(self.repeat(page.partition('To reproduce')[2])['history']['failures'], 1)
 
+    def test_an_objective_uses_the_weights(self):
+        self.output('sweep', 'job.yaml', '--vary', 'min-pause=10s', '--db', 'job.db')
+        for bound, code in (('delay mean 10 s', 0), ('delay mean 1 s', 1), ('delay p95 1 s', 0),
+                            ('delay max 10 min', 1)):
+            self.output('recommend', 'job.db', '--minimize', 'bytes', '--at-most', bound,
+                        codes=(code,))
+
     def test_default_bless_and_check_pass_until_the_restart_strategy_is_removed(self):
         self.output('bless', 'job.yaml', '--why', 'Test.')
         self.output('check', 'job.yaml')

@@ -144,7 +144,7 @@ class Screens(Case):
         screen = self.sweep('examples/spot.yaml', '--vary=history-start=' + ','.join(starts),
                             '--runs=4', '--verbose')
         self.assertNotIn('random starts', screen)
-        table = screen.partition('\n\n')[2]
+        table = screen.split('\n\n')[1]
         self.assertEqual([table.count(start) for start in starts], [1, 1])
 
     def test_runs_without_a_failure_say_so_at_the_top_of_the_report(self):
