@@ -30,7 +30,7 @@ void advice_add_remedies(const struct advice *advice, uint32_t rows_max,
         rows[i] = (struct advise_month_row){remedy->title, &remedy->month, remedy->note};
         if (i < n_shown && remedy->break_even > 0) {
             util_text_format(
-                &prices, "%s save money if they cost at most %s%% more than your nodes.\n",
+                &prices, "%s pay off if they cost at most %s%% more than yours.\n",
                 remedy->title, advise_expected_count(percent, 100 * remedy->break_even));
         }
         util_text_format(&details, "%s: %s\n", remedy->title, remedy->details);
