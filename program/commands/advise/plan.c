@@ -276,29 +276,68 @@ static void leave_out_slow_fixes(struct advice *advice)
     hazard_report_release(&plan);
 }
 
+// Whether more runs could move a change across the share from which it is clear.
+static bool is_borderline(const struct stats_difference *change, double direction)
+{
+    const double limit = direction * STATS_CLEAR_SHARE * fabs(change->baseline_mean);
+
+    return change->any && !(change->interval.low > limit || change->interval.high < limit);
+}
+
+struct delay_test {
+    struct advise_cells before, after;
+};
+
+// Simulates the choice with and without the restart delay. A type gets many runs only if a few
+// leave open whether the delay changes its costs in the given direction, which is 1 or -1.
+static struct delay_test test_restart_delay(struct advice *advice, unsigned types, double direction)
+{
+    struct advise_job *job = &advice->job;
+    struct advice_choice delayed = advice->choice;
+    unsigned open = 0;
+
+    delayed.delays_restarts = true;
+    struct delay_test test = {try_failures(advice, &advice->choice, advise_few_runs(job), types),
+                              try_failures(advice, &delayed, advise_few_runs(job), types)};
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct stats_comparison change =
+            advise_compare(job, test.before.of[type], test.after.of[type]);
+
+        if (is_borderline(&change.costs[RUN_COST_EFFECTIVE_DELAY], direction) ||
+            (direction > 0 && is_borderline(&change.costs[RUN_COST_LOST_WORK], direction))) {
+            open |= ADVISE_ONLY(type);
+        }
+    }
+    const struct delay_test more = {
+        try_failures(advice, &advice->choice, advise_many_runs(job), open),
+        try_failures(advice, &delayed, advise_many_runs(job), open)};
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        if (more.before.of[type] != NULL) {
+            test.before.of[type] = more.before.of[type];
+            test.after.of[type] = more.after.of[type];
+        }
+    }
+    return test;
+}
+
 // The delay gains only if subtasks are long, and every other restart pays for it.
 static bool restart_delay_helps(struct advice *advice)
 {
     const enum scenario_failure_type lost = SCENARIO_FAILURE_WORKER_LOST;
     struct advise_job *job = &advice->job;
-    struct advice_choice delayed = advice->choice;
-
-    delayed.delays_restarts = true;
-    const struct stats_comparison change = advise_compare(
-        job,
-        try_failures(advice, &advice->choice, advise_many_runs(job), ADVISE_ONLY(lost)).of[lost],
-        try_failures(advice, &delayed, advise_many_runs(job), ADVISE_ONLY(lost)).of[lost]);
+    const struct delay_test gain = test_restart_delay(advice, ADVISE_ONLY(lost), -1);
+    const struct stats_comparison change =
+        advise_compare(job, gain.before.of[lost], gain.after.of[lost]);
     const struct stats_difference *delay = &change.costs[RUN_COST_EFFECTIVE_DELAY];
 
     if (!delay->clear || delay->mean >= 0) {
         return false;
     }
-    const unsigned types = advise_tested_types(job);
-    const struct advise_cells before =
-        try_failures(advice, &advice->choice, advise_many_runs(job), types);
-    const struct advise_cells after = try_failures(advice, &delayed, advise_many_runs(job), types);
+    const struct delay_test harm = test_restart_delay(advice, advise_tested_types(job), 1);
 
-    return advise_find_harm(job, &before, &after) == SCENARIO_FAILURE_COUNT;
+    return advise_find_harm(job, &harm.before, &harm.after) == SCENARIO_FAILURE_COUNT;
 }
 
 static bool can_delay_restarts(const struct advice *advice)

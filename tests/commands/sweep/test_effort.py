@@ -49,7 +49,13 @@ class Limits(Counted):
 
     def test_the_grid_of_the_example(self):
         self.user.run('examples', 'examples')
-        self.assertIn(self.count('examples/orders-grid.yaml'), range(1440, 6900))
+        self.assertIn(self.count('examples/orders-grid.yaml'), range(1440, 6800))
+
+    def test_a_job_that_gains_clearly_from_the_restart_delay(self):
+        self.user.run('examples', 'examples')
+        self.assertIn(self.count('examples/daily.yaml'), range(1360, 4500))
+        self.assertIn('RESTART-DELAY',
+                      {line['rule'] for line in self.content('daily.db')[1]['lines']})
 
     def test_a_job_whose_timeouts_are_raised(self):
         """The count hardly depends on the size, so this is the benchmark's job in small."""
