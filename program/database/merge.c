@@ -205,8 +205,8 @@ static void copy_all(struct database *database, struct database_merge_counts *co
 // Parts that differ only in these have the same runs, such as those started in another folder.
 #define IGNORED_SQL "'$.origin.scenario', '$.origin.tests', '$.origin.command'"
 #define DIFFERENT_SCENARIOS                                                                        \
-    "with different scenarios, because the scenario or its Flink configuration changed; nothing "  \
-    "was changed. " DATABASE_COMPARE_HINT
+    "with different scenarios, because the scenario or its Flink configuration changed; the "      \
+    "second was not merged. " DATABASE_COMPARE_HINT
 
 // Why two sweeps of one name cannot be merged. The first reason that applies is reported.
 static const struct {
@@ -214,11 +214,12 @@ static const struct {
 } conflicts[] = {
     {"SELECT 'sweep ''' || min(o.name) || ''' of model ' || min(h.model) || ' and ' ||"
      " min(o.model), count(*)" BOTH_SQL " WHERE h.model <> o.model",
-     "of Recoup, which give different results; keep them in separate files; nothing was changed"},
+     "of Recoup, which give different results; keep them in separate files; the second was not "
+     "merged"},
     {"SELECT 'sweep ''' || min(o.name) || ''' of source digests ' || h.source_digest || ' and ' ||"
      " o.source_digest, count(*)" BOTH_SQL " WHERE h.source_digest <> o.source_digest",
-     "of Recoup, which can give different results; run all shards with one build; nothing was "
-     "changed"},
+     "of Recoup, which can give different results; run all shards with one build; the second was "
+     "not merged"},
     {NAMED_SQL " WHERE o.kind = 'sweep'"
                " AND json_extract(h.definition, '$.origin.key') <>"
                " json_extract(o.definition, '$.origin.key')",
@@ -230,15 +231,16 @@ static const struct {
      DIFFERENT_SCENARIOS},
     {NAMED_SQL " WHERE o.kind = 'sweep' AND h.selection <> o.selection",
      "of releases that decide by different rules; run all shards with one release; "
-     "nothing was changed"},
+     "the second was not merged"},
     {NAMED_SQL " WHERE o.kind = 'sweep' AND json_remove(h.definition, " IGNORED_SQL ") <>"
                " json_remove(o.definition, " IGNORED_SQL ")",
-     "with different definitions, because their sweep files or options differ; nothing was "
-     "changed"},
+     "with different definitions, because their sweep files or options differ; the second was "
+     "not merged"},
     {NAMED_SQL " JOIN source.axis AS a ON a.sweep_id = o.id JOIN main.axis AS b"
                " ON b.sweep_id = h.id AND b.n = a.n"
                " WHERE a.role <> b.role",
-     "with different roles of an axis, because their sweep files differ; nothing was changed"},
+     "with different roles of an axis, because their sweep files differ; the second was not "
+     "merged"},
 };
 
 #define CONFLICTS_COUNT (sizeof(conflicts) / sizeof(conflicts[0]))
@@ -266,7 +268,7 @@ static enum database_merge_status check_conflicts(struct database *database, con
                       " WHERE h.fingerprint <> o.fingerprint",
                       path,
                       "with different fingerprints, so they come from different builds or the "
-                      "simulation is not deterministic; nothing was changed")) {
+                      "simulation is not deterministic; the second was not merged")) {
         return DATABASE_MERGE_DIFFERS;
     }
     for (size_t i = 0; i < CONFLICTS_COUNT; i++) {

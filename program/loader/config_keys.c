@@ -553,7 +553,12 @@ void scenario_bind_config(struct scenario_loader *loader, const struct scenario_
     scenario_follow_config(loader, map);
     for (const struct scenario_node *node = map != NULL ? map->first : NULL; node != NULL;
          node = node->next) {
-        if (!scenario_follow_jobmanager(loader, node)) {
+        // An override such as -Dname="a: b" is a map in YAML, and the advice would overwrite it.
+        if (node->kind == SCENARIO_NODE_MAP && util_starts_with(node->key, "env.java.")) {
+            scenario_error(loader, node->place,
+                           "expected JVM options, found a map; enclose a value with a colon and "
+                           "a space in single quotes");
+        } else if (!scenario_follow_jobmanager(loader, node)) {
             classify(loader, node);
         }
     }

@@ -15,6 +15,17 @@ static void tally_cell(const struct advise_cell *cell, struct run_tally *tally)
     }
 }
 
+// --accept changes the advice, but only a file changes the verdict. A screen shows one reason.
+static void explain_missing_comment(struct run_judgement *judgement)
+{
+    struct util_text reasons = {0};
+
+    util_text_format(&reasons, "duplicate rows pass only once a file has the advised comment\n%s",
+                     util_text_string(&judgement->reasons));
+    util_text_release(&judgement->reasons);
+    judgement->reasons = reasons;
+}
+
 // `scenario` has the advised options, and `cell` its runs with the scenario's own faults.
 static void judge_runs(const struct advice *advice, const struct scenario *scenario,
                        const struct advise_cell *cell, struct run_judgement *judgement)
@@ -45,6 +56,10 @@ static void judge_runs(const struct advice *advice, const struct scenario *scena
     own->has_failure_types = true;
     run_tally_note_faults(own, &faults);
     run_judge_scenario(scenario, tallies, SCENARIO_FAILURE_COUNT, judgement);
+    if (advice->job.input.accepts_duplicates && judgement->wrong != NULL &&
+        judgement->wrong_cause == MODEL_ROOT_SINK_TWICE) {
+        explain_missing_comment(judgement);
+    }
     judgement->wrong = NULL;
     run_fault_counts_release(&faults);
     free(bounds);

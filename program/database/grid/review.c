@@ -225,7 +225,9 @@ static void describe_flag(const struct grid *grid, const struct grid_point *poin
 void grid_describe_flags(const struct grid *grid, const struct grid_point *chosen,
                          struct util_text *lines)
 {
-    if (chosen->flagged != NULL) {
+    const struct hazard *accepted = grid->accepts_duplicates ? hazard_find("SINK-TWICE") : NULL;
+
+    if (chosen->flagged != NULL && chosen->flagged != accepted) {
         describe_flag(grid, chosen, lines);
         return;
     }
@@ -241,7 +243,7 @@ void grid_describe_flags(const struct grid *grid, const struct grid_point *chose
         for (uint32_t i = 0; i < grid->n_points; i++) {
             n += grid->points[i].flagged == rule ? 1 : 0;
         }
-        if (n > 0) {
+        if (n > 0 && rule != accepted) {
             util_text_format(lines, "%s rules out %s%u of %u points: %s.\n", rule->name,
                              grid->n_points > EAGER_POINTS_MAX ? "at least " : "", n,
                              grid->n_points, rule->title);

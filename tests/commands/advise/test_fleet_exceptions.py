@@ -40,6 +40,13 @@ class Exceptions(workspace.Workspace):
         for name, text in jobs.items():
             self.write(f'jobs/{name}', text)
 
+    def test_jobs_that_flink_rejects_get_their_fix(self):
+        self.put({'high-availability.type': 'zookeeper', RECOVERY: 'true'},
+                 {'a.yaml': JOB.format(60, ''), 'b.yaml': JOB.format(60, ', sink: kafka')})
+        screen = self.recoup(*FLEET)
+        self.assertIn('high-availability.storageDir', screen)
+        self.assertNotIn('Skipped', screen)
+
     def assert_exception_gets_its_own_advice(self, name):
         answer = self.json(*FLEET)
         own = self.json('advise', f'jobs/{name}', '--config', 'flink.yaml', '--no-tune')

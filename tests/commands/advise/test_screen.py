@@ -132,7 +132,7 @@ class Failures(Case):
         screen = self.screen(*ADVISE)
         self.assertLessEqual(len(screen.split('\n\n')[0].splitlines()), 5)
         wording.check('The answer names the failures that end the job, and the silent duplicates',
-                      wording.sentence(screen, 'Today,', 'no option prevents', 'unnoticed'))
+                      wording.sentence(screen, 'Today,', 'no option fully prevents', 'unnoticed'))
         self.assertEqual(self.cells(screen, 'TaskManager loss')[1], '100% -> 0%')
         self.assertIn('primary key', unwrapped(screen))
         for rule in {line['rule'] for line in self.user.json(*ADVISE)['lines']}:

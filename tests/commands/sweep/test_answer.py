@@ -134,9 +134,34 @@ class Screens(Case):
         self.assertRegex(screen, 'Duplicate rows fail CI.*\n.* --accept SINK-TWICE')
         accepted = self.sweep(*words, '--accept=SINK-TWICE')
         self.assertNotIn('fail CI', accepted)
+        self.assertIn('Fail: duplicate rows pass only once a file has the advised comment',
+                      ' '.join(accepted.split()))
         comment = re.search('# recoup: allow SINK-TWICE.*', accepted)[0]
         self.user.write('flink.yaml', f'{UNFIXED}{comment}\n')
         self.user.run('sweep', *words, '--db=accepted.db')
+        self.assertNotIn('Do not use',
+                         self.user.run('recommend', 'accepted.db', '--minimize=bytes').stdout)
+
+    def test_an_objective_that_no_point_meets_shows_the_closest(self):
+        self.user.write('job.yaml', KAFKA_JOB)
+        self.user.write('flink.yaml', UNFIXED)
+        self.sweep('job.yaml', '--runs=20')
+        screen = self.user.run('recommend', 'study.db', '--minimize=lost-work', codes=(1,)).stdout
+        self.assertRegex(screen, r'The closest is: min-pause=2s,\s+flush-interval=100ms')
+        self.assertRegex(screen, r'(?m)^flush-interval .*\n.*\n +100 ms ')
+
+    def test_an_objective_blames_no_value_for_the_lack_of_fixes(self):
+        self.user.write('flink.yaml', UNFIXED)
+        self.sweep('job.yaml', '--vary=min-pause=10s', '--runs=10')
+        screen = self.user.run('recommend', 'study.db', '--minimize=lost-work').stdout
+        self.assertRegex(screen, r'No fixes, current +[1-9]\d*/10')
+        self.assertNotIn('Avoid', screen)
+
+    def test_jvm_options_that_yaml_reads_as_a_map_are_refused(self):
+        for option in '--set', '--vary':
+            done = self.user.run('sweep', 'job.yaml', option, 'env.java.opts.jobmanager=-Dx="a: b"',
+                                 codes=(2,))
+            self.assertIn('found a map', done.stderr)
 
     def test_fixed_starts_of_a_history_are_named_once(self):
         self.user.run('examples', 'examples')

@@ -93,12 +93,14 @@ static struct database_runs *read_cell(const struct pass *pass, const struct fle
     return runs;
 }
 
-// With fixes, a run that is too slow speaks against them, and not against the job.
+// With fixes, a run that is too slow speaks against them, and not against the job. A job that fails
+// stays, because the fixes may cure that.
 static void check_duration(const struct pass *pass, struct fleet_job *job,
                            const struct database_runs *runs)
 {
     for (uint64_t i = 0; pass->request->variant->plan == NULL && i < runs->n; i++) {
-        if (!runs->runs[i].has_cost[RUN_COST_FAULTLESS]) {
+        if (!runs->runs[i].has_cost[RUN_COST_FAULTLESS] &&
+            runs->runs[i].outcome != MODEL_OUTCOME_FAILED) {
             skip(job, "the job does not finish, even without a failure");
         }
     }

@@ -236,7 +236,7 @@ static void describe_wrong_output(const struct advice *advice, struct util_text 
     } else {
         util_text_format(text, "Up to %s of the runs have wrong output%s",
                          advice_percent(share).text,
-                         has_right_choice(advice) ? "" : ", and no option prevents that");
+                         has_right_choice(advice) ? "" : ", and no option fully prevents that");
     }
     describe_cause(&advice->effects[worst].recommended.outcomes, true, text);
     util_text_char(text, '.');

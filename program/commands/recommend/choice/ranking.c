@@ -380,11 +380,11 @@ static enum ranking_gap check_runs(const struct ranking *t)
                                                                  : RANKING_NO_FAILURE;
 }
 
-void ranking_conclude(struct ranking *t)
+void ranking_conclude(struct ranking *t, uint32_t nearest)
 {
     const struct grid *grid = t->grid;
 
-    t->center = t->best != GRID_NONE ? t->best : own_point(grid);
+    t->center = t->best != GRID_NONE ? t->best : nearest != GRID_NONE ? nearest : own_point(grid);
     for (uint32_t a = 0; a < grid->n_axes; a++) {
         t->centers[a] = t->centers[a] != GRID_NONE ? t->centers[a] : t->center;
     }
@@ -415,7 +415,7 @@ void ranking_decide(struct ranking *t)
         t->rows[i].step = t->rows[i].rule != NULL ? CHOICE_REJECTED : CHOICE_NOT_COMPARED;
         t->best = GRID_NONE;
     }
-    ranking_conclude(t);
+    ranking_conclude(t, GRID_NONE);
     // The best of the listed values can be worse than the current one.
     if (grid->fixed == GRID_NONE) {
         t->recommended = GRID_NONE;

@@ -47,7 +47,8 @@ struct ranking {
 // Chooses the point of a condition that has runs. The caller has set `grid` and `rows`.
 void ranking_decide(struct ranking *ranking);
 // Completes a trade-off whose `best` and `gap` the caller has set.
-void ranking_conclude(struct ranking *ranking);
+// Without a best point, the tables vary around `nearest`, unless that is GRID_NONE.
+void ranking_conclude(struct ranking *ranking, uint32_t nearest);
 // Makes the first choices of a stepwise sweep with the points that have runs, and sets only `rows`,
 // `centers`, `winners` and `best`. It has a step for each axis. Returns a SQLite code.
 int ranking_follow_steps(struct ranking *ranking, uint32_t n_steps);

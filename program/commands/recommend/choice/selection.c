@@ -86,27 +86,32 @@ static void adopt_earlier_choice(struct ranking *t)
     t->gap = RANKING_EARLIER_RULE;
 }
 
-static void adopt_objective(struct selection *selection, uint32_t c)
+// Returns the point that the answer names if the condition has it, or else GRID_NONE.
+static uint32_t adopt_objective(struct selection *selection, uint32_t c)
 {
+    uint32_t nearest = GRID_NONE;
     const struct grid_condition *condition = &selection->grid->conditions[c];
     struct ranking *t = &selection->rankings[c];
 
     for (uint32_t i = 0; i < condition->n_points; i++) {
         t->rows[i] = selection->objective->rows[condition->points[i]];
-        if (condition->points[i] == selection->objective->point) {
+        if (condition->points[i] == selection->objective->nearest) {
             selection->shown = c;
-            t->best = i;
+            nearest = i;
         }
     }
+    t->best = selection->objective->point != GRID_NONE ? nearest : GRID_NONE;
     t->gap = ranking_is_incomplete(selection->grid) ? RANKING_INCOMPLETE : RANKING_NO_GAP;
+    return nearest;
 }
 
 static void decide_condition(struct selection *selection, uint32_t c)
 {
     struct ranking *t = &selection->rankings[c];
+    uint32_t nearest = GRID_NONE;
 
     if (selection->objective != NULL) {
-        adopt_objective(selection, c);
+        nearest = adopt_objective(selection, c);
     } else if (selection->grid->has_earlier_rule) {
         adopt_earlier_choice(t);
     } else if (selection->has_choice) {
@@ -115,7 +120,7 @@ static void decide_condition(struct selection *selection, uint32_t c)
     } else {
         t->gap = ranking_is_incomplete(t->grid) ? RANKING_INCOMPLETE : RANKING_NO_SETTINGS;
     }
-    ranking_conclude(t);
+    ranking_conclude(t, nearest);
 }
 
 // --- all conditions ------------------------------------------------------------------------------

@@ -10,6 +10,7 @@
 
 struct selection_objective { // the answer to a user's objective; the arrays are by point
     uint32_t point;          // or GRID_NONE
+    uint32_t nearest;        // the point that the answer names: `point`, or else the closest
     const struct ranking_row *rows;
     const char *name;         // of the objective if the tables need a column for it; or NULL
     const char *const *cells; // of that column; NULL for a point that is no candidate

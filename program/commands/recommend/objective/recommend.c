@@ -17,6 +17,7 @@ static int apply_objective(struct recommendation *r)
     recommend_make_column(r);
     r->is_incomplete = ranking_is_incomplete(&r->opened);
     code = recommend_judge(r);
+    r->objective.nearest = r->answer;
     return code == SQLITE_OK ? selection_decide(&r->selection, r->grid, &r->objective) : code;
 }
 

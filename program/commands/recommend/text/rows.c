@@ -58,7 +58,9 @@ const char *ranking_verdict_name(struct ranking_row row, bool is_recommended)
 void ranking_describe_reason(const struct grid_point *point, struct ranking_row row,
                              struct util_text *text)
 {
-    if (row.rule == NULL) {
+    if (row.rule == NULL && row.step == CHOICE_EXCEEDS_BOUND && point->outcomes.bad > 0) {
+        util_text_add(text, "it misses a bound, or has runs that end badly");
+    } else if (row.rule == NULL) {
         util_text_add(text, choice_step_reason(row.step));
     } else if (row.rule == hazard_find("HEAP")) {
         util_text_format(

@@ -480,7 +480,7 @@ static bool is_nearest(const struct ranking *t, uint32_t point)
     const uint32_t distance = grid_distance(grid, center, &grid->points[point]);
 
     for (uint32_t i = 0; i < grid->n_points; i++) {
-        if (has_same_objection(t, i, point) &&
+        if (has_same_objection(t, i, point) && ranking_is_in_grid(grid, i) &&
             grid_distance(grid, center, &grid->points[i]) < distance) {
             return false;
         }
@@ -502,7 +502,9 @@ static void add_objections(const struct ranking *t, enum document_length from,
         while (k < n && !has_same_objection(t, named[k], i)) {
             k++;
         }
-        if (k < n || !choice_rules_out(t->rows[i].step) || !is_nearest(t, i)) {
+        // The values of a point without the fixes are not what rules it out.
+        if (k < n || !choice_rules_out(t->rows[i].step) || !ranking_is_in_grid(grid, i) ||
+            !is_nearest(t, i)) {
             continue;
         }
         // A stepwise sweep has varied one setting of such a point, around some center.
