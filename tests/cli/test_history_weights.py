@@ -152,6 +152,22 @@ class Answers(Case):
         page = (self.folder / 'report.md').read_text()
         self.assertEqual(self.repeat(page.partition('To reproduce')[2])['history']['failures'], 1)
 
+    def test_the_advice_tells_the_hits_from_all_runs(self):
+        self.describe('{at: {trace: spot.csv, column: time}, freeze: taskmanager, for: 5 h}')
+        screen = self.recoup('advise', 'job.yaml', '--no-tune', '--deadline', '3 h')
+        self.assertIn('of the runs miss the deadline if the history hits them', screen)
+
+    def test_a_small_mean_per_run_is_not_rounded_to_zero(self):
+        self.record(TIMES_S[::4])
+        self.assertRegex(self.recoup('advise', 'job.yaml', '--no-tune'),
+                         r'Per run of the job 0% 0\.00[1-9] ')
+
+    def test_the_advice_has_more_runs_for_outages(self):
+        self.describe('{at: {trace: spot.csv, column: time}, freeze: taskmanager, for: 5 h}')
+        self.recoup('sweep', 'job.yaml', '--vary=min-pause=1min', '--db=job.db', '--exit-zero')
+        self.assertEqual(self.sql('job.db', "SELECT DISTINCT runs FROM v_advice_failure"
+                                            " WHERE failure = 'scenario'"), [(200,)])
+
     def test_an_objective_uses_the_weights(self):
         self.output('sweep', 'job.yaml', '--vary', 'min-pause=10s', '--db', 'job.db')
         for bound, code in (('delay mean 10 s', 0), ('delay mean 1 s', 1), ('delay p95 1 s', 0),
@@ -207,6 +223,7 @@ class Schedules(Case):
         self.describe(start='{first: 1 h, every: 1 d}')
         self.assertRegex(self.recoup('run', 'job.yaml', '--runs', 10, codes=(4,)),
                          'No start of the job meets a failure.* --failure crash')
+        self.output('run', 'job.yaml', '--runs', 10, '--failure', 'crash')
         screen = self.recoup('sweep', 'job.yaml', '--db', 'job.db')
         self.assertIn('No start of the job meets a failure', screen)
         self.assertIn('Means with a JobManager crash', screen)

@@ -69,7 +69,7 @@ class Unclear(Workspace):
         command = self.more_runs()
         self.assertIn('REFUSED', self.recoup(*command, codes=(1,)))
         self.assertIn('cannot reproduce',
-                      self.recoup('check', 'job.yaml', '--extend', 20, codes=(1,)))
+                      self.recoup('check', 'job.yaml', '--extend', 20, codes=(4,)))
         self.write('job.yaml', JOB)
         self.configure(ADVISED)
         self.assertIn('1 accepted', self.recoup(*command))

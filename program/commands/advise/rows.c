@@ -165,6 +165,19 @@ static void probe_drains(struct advice *advice, const struct hazard_report *plan
     }
 }
 
+// What an outage costs depends so much on where it meets the job that a few runs miss the worst.
+static bool replays_outages(const struct advise_job *job)
+{
+    const struct model_config *config = &job->scenario.config;
+
+    for (uint32_t i = 0; advise_has_history(job) && i < config->n_faults; i++) {
+        if (config->faults[i].is_recorded && config->faults[i].longest_ns > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 // Wrong output is rare, and so is any bad outcome that only some runs of the first row have.
 void advice_count_runs(struct advice *advice)
 {
@@ -178,6 +191,9 @@ void advice_count_runs(struct advice *advice)
         advice->runs[type] = (types & ADVISE_ONLY(type)) == 0 ? 0
                              : has_sink                       ? advise_many_runs(job)
                                                               : advise_few_runs(job);
+    }
+    if (advice->runs[SCENARIO_FAILURE_SCENARIO] > 0 && replays_outages(job)) {
+        advice->runs[SCENARIO_FAILURE_SCENARIO] = advise_many_runs(job);
     }
     build_row(advice, first);
     const struct advise_cells cells =

@@ -566,11 +566,13 @@ static uint32_t check_sample(const struct check *check, struct check_item *item,
     code = check_sample_run(&sample, item, request, &item->report.details);
     if (code == CHECK_CODE_DONE) {
         code = check_extension_make(&extension, item, &sample, &item->report.details);
-        if (code == CHECK_CODE_FAILED) {
-            tell_larger_baseline(check, item, request->runs);
-        }
+        // That the earlier runs cannot be made again says nothing about the change.
+        item->report.is_unclear = code == CHECK_CODE_FAILED;
     }
-    if (code == CHECK_CODE_DONE) {
+    if (item->report.is_unclear) {
+        tell_larger_baseline(check, item, request->runs);
+        code = CHECK_CODE_DONE;
+    } else if (code == CHECK_CODE_DONE) {
         check_paired_compare(&paired, &extension.baseline, &sample);
         check_judge_sample(&judged, item, &sample, json);
         code = report_sample(check, item, &paired, &judged);

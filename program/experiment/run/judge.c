@@ -206,12 +206,16 @@ static void doubt_faults(const struct scenario *scenario, const struct run_tally
 
     util_text_format(&line, "%s not tested, because ",
                      scenario->expects ? "expect:" : "recovery is");
-    if (run_hits_are_few(tally->hits)) {
+    // A failure type tests the recovery by itself, and its runs always have plain starts.
+    if (run_hits_are_few(tally->hits) && (scenario->failure == NULL || scenario->expects)) {
         run_hits_describe_lack(tally->hits, &line);
-        util_text_add(&line, tally->keeps_starts ? "" : "; " RUN_HITS_REMEDY);
+        util_text_add(&line, tally->keeps_starts         ? ""
+                             : scenario->failure != NULL ? "; test it without a failure type"
+                                                         : "; " RUN_HITS_REMEDY);
         run_add_new_lines(&j->doubts, "", util_text_string(&line));
     } else if (run_hits_are_impossible(tally->hits) && tally->lacks_injection) {
-        util_text_add(&line, "no start meets a failure of the history; use --failure crash");
+        util_text_format(&line, "no start meets a failure of the history%s",
+                         scenario->expects ? "" : "; use --failure crash");
         run_add_new_lines(&j->doubts, "", tally->has_failure_types ? "" : util_text_string(&line));
     } else if (lacks_fault(scenario, tally)) {
         util_text_char(&line, '\'');

@@ -47,7 +47,7 @@ static void bind_schedule(struct scenario_loader *loader, const struct scenario_
     if (first == NULL || every == NULL || map->first->next->next != NULL) {
         scenario_error(loader, map->place,
                        "a schedule must have exactly the keys 'first' and 'every'; write '" KEY
-                       ": {first: 2027-01-01T02:00:00Z, every: 1 d}'");
+                       ": {first: DATE, every: 1 d}'");
         return;
     }
     history->is_random = true;

@@ -258,8 +258,13 @@ static void describe_late_runs(const struct advice *advice, struct util_text *te
         largest = fmax(largest, share);
     }
     if (largest > 0) {
+        const bool is_hit =
+            worst == SCENARIO_FAILURE_SCENARIO && advice->rows[advice->chosen].has_hits;
+
         util_text_format(text, "%s%s of the runs miss the deadline %s.", text->size > 0 ? " " : "",
-                         advice_percent(largest).text, scenario_failure_occasion(worst).text);
+                         advice_percent(largest).text,
+                         is_hit ? "if the history hits them"
+                                : scenario_failure_occasion(worst).text);
     }
 }
 

@@ -113,14 +113,29 @@ static bool shows_wrong_output(const struct advice *advice)
            advice->job.scenario.unsimulated_damage != NULL || has_wrong_runs(advice);
 }
 
+// A mean over all runs of a job can be far below the cost of one failure.
+static struct advice_words word_small(double value)
+{
+    struct advice_words words = {"<0.001"};
+
+    if (value <= 0 || value >= 0.0095) {
+        return advice_number(value);
+    }
+    if (value >= 0.001) {
+        (void)snprintf(words.text, sizeof(words.text), "%.3f", value);
+    }
+    return words;
+}
+
 static void add_costs(const struct advice *advice, const double lost_ns[2],
-                      const double delay_ns[2], struct util_text *text)
+                      const double delay_ns[2], struct advice_words (*word)(double),
+                      struct util_text *text)
 {
     const double work = advice_work_unit(advice).size;
     const double delay = advice_delay_unit(advice).size;
 
-    add_pair(advice_number(lost_ns[0] / work), advice_number(lost_ns[1] / work), text);
-    add_pair(advice_number(delay_ns[0] / delay), advice_number(delay_ns[1] / delay), text);
+    add_pair(word(lost_ns[0] / work), word(lost_ns[1] / work), text);
+    add_pair(word(delay_ns[0] / delay), word(delay_ns[1] / delay), text);
     util_text_char(text, '\n');
 }
 
@@ -144,11 +159,11 @@ static void add_type(const struct advice *advice, enum scenario_failure_type typ
     }
     if (is_hit) {
         add_costs(advice, (double[]){before->hit_lost_ns, after->hit_lost_ns},
-                  (double[]){before->hit_delay_ns, after->hit_delay_ns}, text);
+                  (double[]){before->hit_delay_ns, after->hit_delay_ns}, advice_number, text);
         return;
     }
     add_costs(advice, (double[]){before->lost_ns[type], after->lost_ns[type]},
-              (double[]){before->delay_ns[type], after->delay_ns[type]}, text);
+              (double[]){before->delay_ns[type], after->delay_ns[type]}, advice_number, text);
 }
 
 static void add_each_run(const struct advice *advice, struct util_text *text)
@@ -177,7 +192,7 @@ static void add_each_run(const struct advice *advice, struct util_text *text)
     if (shows_wrong_output(advice)) {
         add_pair(wrong[0], wrong[1], text);
     }
-    add_costs(advice, means[ADVISE_TOTAL_LOST_NS], means[ADVISE_TOTAL_DELAY_NS], text);
+    add_costs(advice, means[ADVISE_TOTAL_LOST_NS], means[ADVISE_TOTAL_DELAY_NS], word_small, text);
 }
 
 static void add_table(const struct advice *advice, enum document_length from,

@@ -37,15 +37,15 @@ static void describe_gap(const struct ranking *t, struct util_text *text)
         util_text_add(text, "; " RUN_HITS_REMEDY);
         break;
     case RANKING_NO_FAILURE:
-        util_text_add(text, "no run met a failure; add --failure crash");
+        util_text_add(text, "no run met a failure; sweep with --failure crash");
         break;
     case RANKING_ALL_DROPPED:
         util_text_add(text, "every row is ruled out");
         break;
     case RANKING_ONE_MOMENT:
         util_text_format(text,
-                         "every run fails %s, which can make the worst value look best; add "
-                         "--failure crash",
+                         "every run fails %s, which can make the worst value look best; sweep "
+                         "with --failure crash",
                          t->setup.moment);
         break;
     case RANKING_UNMEASURED:
