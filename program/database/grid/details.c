@@ -143,6 +143,19 @@ struct axis_entry { // its key is the text of a value
     UT_hash_handle hh;
 };
 
+static struct axis_entry *find_entry(struct axis_entry *table, const char *text)
+{
+    struct axis_entry *entry;
+
+    HASH_FIND(hh, table, text, (unsigned)strlen(text), entry);
+    return entry;
+}
+
+static void add_entry(struct axis_entry **table, const char *text, struct axis_entry *entry)
+{
+    HASH_ADD_KEYPTR(hh, *table, text, (unsigned)strlen(text), entry);
+}
+
 // Lists the distinct texts of the values in their order, and gives each point the index of its own.
 static void index_values(struct grid_axis *axis, double *numbers, const struct axis_value *values,
                          uint32_t n)
@@ -151,15 +164,13 @@ static void index_values(struct grid_axis *axis, double *numbers, const struct a
     struct axis_entry *entries = util_calloc((size_t)n + 1, sizeof(*entries));
 
     for (const struct axis_value *value = values; value < values + n; value++) {
-        const unsigned size = (unsigned)strlen(value->text);
-        struct axis_entry *entry;
+        struct axis_entry *entry = find_entry(table, value->text);
 
-        HASH_FIND(hh, table, value->text, size, entry);
         if (entry == NULL) {
             axis->texts[axis->n_values] = value->text;
             numbers[axis->n_values] = value->number;
             entry = &entries[axis->n_values++];
-            HASH_ADD_KEYPTR(hh, table, value->text, size, entry);
+            add_entry(&table, value->text, entry);
         }
         *value->index = (uint32_t)(entry - entries);
     }
