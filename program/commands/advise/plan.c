@@ -276,21 +276,21 @@ static void leave_out_slow_fixes(struct advice *advice)
     hazard_report_release(&plan);
 }
 
-// Whether more runs could move a change across the share from which it is clear.
-static bool is_borderline(const struct stats_difference *change, double direction)
+// Whether a change is below a share of the baseline by twice its margin of 95%.
+static bool stays_below(const struct stats_difference *change, double share)
 {
-    const double limit = direction * STATS_CLEAR_SHARE * fabs(change->baseline_mean);
+    const double width = change->any ? change->interval.high - change->interval.low : 0;
 
-    return change->any && !(change->interval.low > limit || change->interval.high < limit);
+    return change->n == 0 || change->mean + width <= share * fabs(change->baseline_mean);
 }
 
 struct delay_test {
     struct advise_cells before, after;
 };
 
-// Simulates the choice with and without the restart delay. A type gets many runs only if a few
-// leave open whether the delay changes its costs in the given direction, which is 1 or -1.
-static struct delay_test test_restart_delay(struct advice *advice, unsigned types, double direction)
+// Simulates the choice with and without the restart delay. A few runs settle a type only if the
+// change stays below `share`. They never reject the delay, because its gain can lie in rare runs.
+static struct delay_test test_restart_delay(struct advice *advice, unsigned types, double share)
 {
     struct advise_job *job = &advice->job;
     struct advice_choice delayed = advice->choice;
@@ -304,8 +304,8 @@ static struct delay_test test_restart_delay(struct advice *advice, unsigned type
         const struct stats_comparison change =
             advise_compare(job, test.before.of[type], test.after.of[type]);
 
-        if (is_borderline(&change.costs[RUN_COST_EFFECTIVE_DELAY], direction) ||
-            (direction > 0 && is_borderline(&change.costs[RUN_COST_LOST_WORK], direction))) {
+        if (!stays_below(&change.costs[RUN_COST_EFFECTIVE_DELAY], share) ||
+            !stays_below(&change.costs[RUN_COST_LOST_WORK], STATS_CLEAR_SHARE)) {
             open |= ADVISE_ONLY(type);
         }
     }
@@ -327,7 +327,8 @@ static bool restart_delay_helps(struct advice *advice)
 {
     const enum scenario_failure_type lost = SCENARIO_FAILURE_WORKER_LOST;
     struct advise_job *job = &advice->job;
-    const struct delay_test gain = test_restart_delay(advice, ADVISE_ONLY(lost), -1);
+    const struct delay_test gain =
+        test_restart_delay(advice, ADVISE_ONLY(lost), -STATS_CLEAR_SHARE);
     const struct stats_comparison change =
         advise_compare(job, gain.before.of[lost], gain.after.of[lost]);
     const struct stats_difference *delay = &change.costs[RUN_COST_EFFECTIVE_DELAY];
@@ -335,7 +336,8 @@ static bool restart_delay_helps(struct advice *advice)
     if (!delay->clear || delay->mean >= 0) {
         return false;
     }
-    const struct delay_test harm = test_restart_delay(advice, advise_tested_types(job), 1);
+    const struct delay_test harm =
+        test_restart_delay(advice, advise_tested_types(job), STATS_CLEAR_SHARE);
 
     return advise_find_harm(job, &harm.before, &harm.after) == SCENARIO_FAILURE_COUNT;
 }

@@ -49,7 +49,7 @@ class Limits(Counted):
 
     def test_the_grid_of_the_example(self):
         self.user.run('examples', 'examples')
-        self.assertIn(self.count('examples/orders-grid.yaml'), range(1440, 6800))
+        self.assertIn(self.count('examples/orders-grid.yaml'), range(1440, 6900))
 
     def test_a_job_that_gains_clearly_from_the_restart_delay(self):
         self.user.run('examples', 'examples')
