@@ -28,7 +28,7 @@ struct database_merge_counts {
 // Adds all that the file at `path` holds to `database`, in one transaction. `path` is not changed.
 enum database_merge_status database_merge(struct database *database, const char *path,
                                           struct database_merge_counts *counts);
-// After the last merge: statistics and views anew. False with a message.
+// Rebuilds the statistics and views after the last merge. Returns false with a message.
 bool database_merge_finish(struct database *database);
 
 #endif

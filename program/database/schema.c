@@ -27,7 +27,7 @@ static void schema_origin(struct util_text *sql)
 }
 
 // Rows that each run adds are checked by comparing: for an IN of more than two values, SQLite
-// fills a table of its own anew with every row.
+// refills a table of its own with every row.
 void database_schema_sweep(struct util_text *sql)
 {
     util_text_add(sql,
@@ -170,7 +170,7 @@ static void schema_metrics(struct util_text *sql)
                        "  definition TEXT NOT NULL) STRICT, WITHOUT ROWID;\n");
 }
 
-// Derived from the runs, so that a migration drops and computes it anew.
+// Derived from the runs, so that a migration drops and recomputes it.
 void database_schema_summary(struct util_text *sql)
 {
     util_text_add(

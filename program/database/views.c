@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The views of the database. They are made anew when a sweep is added, since the axes of the sweeps
+// The views of the database. They are rebuilt when a sweep is added, since the axes of the sweeps
 // are columns of them.
 #include <ctype.h>
 #include <string.h>

@@ -67,7 +67,7 @@ static bool match_all(struct recovery *r, const char *folder, struct util_text *
 
 // --- what is kept --------------------------------------------------------------------------------
 
-// Whether a source is under way that cannot snapshot its splits: then all of it starts anew.
+// Whether a running source cannot snapshot its splits, so that all of it starts over.
 static bool starts_anew(const struct recovery *r, uint32_t stage)
 {
     const struct eventlog_flink_stage *s = &r->counts.stages[stage];
