@@ -108,7 +108,7 @@ static void draw(struct differences *d)
         draw_row(d, i, top + i * row);
     }
     if (d->n < d->n_all) {
-        (void)snprintf(text, sizeof(text), "%u of %u distinct rows, evenly spaced by rank", d->n,
+        (void)snprintf(text, sizeof(text), "%u of %u distinct results, evenly spaced by rank", d->n,
                        d->n_all);
         drawing_text(d->drawing, "note", 0, bottom + 54, DRAWING_START, text);
     }

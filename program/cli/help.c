@@ -23,11 +23,11 @@ static const struct cli_exit_code exit_codes[] = {
      "A check failed.",
      {("`run`: a run missed an expectation, or had wrong output that no file accepts. With "
        "`--runs`, the worst run counts."),
-      "`sweep`: the recommended row, or a run of a plain sweep file, missed an expectation.",
+      "`sweep`: the recommended configuration, or a run of a plain sweep file, missed an expectation.",
       "`lint`: a file has an error, or shows that the output can be wrong.",
       "`check`: a scenario failed, or it or its baseline is invalid.",
       "`bless`: a scenario was rejected.",
-      "`recommend --minimize`: no point meets the bounds and finishes every run.",
+      "`recommend --minimize`: no configuration meets the bounds and finishes every run.",
       "`diff`: the runs differ.",
       "`explain`: the selected loss, violation or event does not exist.",
       ("`fuzz`, `explore`: a known issue was found, even if every run finished. `explore`: also "

@@ -130,7 +130,7 @@ static int match_label(struct database_plan *plan, struct database_statement *fi
         compare_scenarios(&scenario, database_column_text(find->statement, 1), now, difference);
     }
     if (difference->size > 0) {
-        util_text_format(difference, " at the point '%s'", point->label);
+        util_text_format(difference, " at the configuration '%s'", point->label);
     } else if (now != NULL) {
         (void)snprintf(plan->point_keys[i], DATABASE_KEY_SIZE, "%s",
                        database_column_text(find->statement, 2));
@@ -259,7 +259,7 @@ static void refuse_points(const struct database_plan *plan, struct database *dat
     struct util_text *reason = &database->reason;
 
     util_text_format(reason,
-                     "the database has a sweep '%s' with %" PRId64 " point%s that this file "
+                     "the database has a sweep '%s' with %" PRId64 " configuration%s that this file "
                      "no longer has: ",
                      sweep->name, held->points, held->points == 1 ? "" : "s");
     if (held->seed != sweep->seed) {

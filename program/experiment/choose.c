@@ -269,12 +269,12 @@ static const struct {
     [CHOICE_HARMFUL_TUNING] = {"harmful-tuning", "its tuning adds delay or lost work"},
     [CHOICE_SLOWS_JOB] = {"slows-job", "it makes every run over 5% slower"},
     [CHOICE_ADDS_WRONG_OUTPUT] = {"wrong-output", "it lets the job finish with wrong output"},
-    [CHOICE_MORE_WRONG_OUTPUT] = {"less-safe", "another row has less wrong output"},
-    [CHOICE_MORE_FAILURES] = {"more-failures", "another row has fewer failed runs"},
+    [CHOICE_MORE_WRONG_OUTPUT] = {"less-safe", "another configuration has less wrong output"},
+    [CHOICE_MORE_FAILURES] = {"more-failures", "another configuration has fewer failed runs"},
     [CHOICE_RARE_WRONG_OUTPUT] = {"rare-wrong-output", "a few runs finish with wrong output"},
-    [CHOICE_COSTS_MORE] = {"costs-more", "another row costs over 5% less"},
-    [CHOICE_EQUALLY_GOOD] = {"equally-good", "it is no better than the chosen row"},
-    [CHOICE_CHOSEN] = {"best", "it is among the safest rows, and none of them costs 5% less"}};
+    [CHOICE_COSTS_MORE] = {"costs-more", "another configuration costs over 5% less"},
+    [CHOICE_EQUALLY_GOOD] = {"equally-good", "it is no better than the chosen configuration"},
+    [CHOICE_CHOSEN] = {"best", "it is among the safest configurations, and none of them costs 5% less"}};
 
 bool choice_rules_out(enum choice_step step)
 {

@@ -116,7 +116,7 @@ class Unmeasured(Workspace):
                              '--at-most', 'partition-report max 1 b', '--verbose')
         self.assertIn('partition-report max: not tested', screen)
         self.assertIn('partition-report was not measured', screen)
-        self.assertIn('Difference from the selected point', screen)
+        self.assertIn('Difference from the selected configuration', screen)
 
 
 if __name__ == '__main__':

@@ -241,7 +241,7 @@ class Bounds(Case):
         self.job(REPEATED, expect='{lost-work: {statistic: mean, at-most: 99 slot-h}}')
         said = self.sweep('job.yaml', '--failure', 'crash', '--vary', 'faults.0.at=10%,90%',
                           '--runs', 2, codes=(4,))
-        self.assertRegex(said, r"At (\d) of \1 points, .* not tested")
+        self.assertRegex(said, r"At (\d) of \1 configurations, .* not tested")
 
     def test_a_sweep_marks_the_points_that_miss(self):
         self.job(CRASH)
@@ -249,8 +249,8 @@ class Bounds(Case):
         limit = f'{(short + long) / 2 / SLOT_H:.2f} slot-h'
         self.job(CRASH, expect=f'{{lost-work: {{statistic: mean, at-most: {limit}}}}}')
         said = self.sweep_file('axes: [{path: workers, values: [2, 6]}]\nreplications: 40\n', (1,))
-        self.assertIn('1 of 2 points', said)
-        self.assertIn('1 of 2 points', self.recoup('report', 'out.db', '--format', 'md'))
+        self.assertIn('1 of 2 configurations', said)
+        self.assertIn('1 of 2 configurations', self.recoup('report', 'out.db', '--format', 'md'))
         self.job(CRASH, expect='{lost-work: {statistic: mean, at-most: 1 slot-s}}')
         said = self.sweep('job.yaml', '--vary', 'min-pause=30s', '--runs', 10, codes=(1,))
         self.assertRegex(said, 'Fail: lost-work mean .* missed')

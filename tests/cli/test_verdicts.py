@@ -135,7 +135,7 @@ class Verdicts(workspace.Workspace):
             (self.folder / 'job.yaml').unlink()
             self.assertEqual(self.json('recommend', 'all.db')['result'], whole)
             self.assertEqual(self.json('report', 'all.db')['result'], whole)
-            line = {0: 'The best row passes', 1: 'Fail:', 4: 'Cannot tell:'}[code]
+            line = {0: 'The best configuration passes', 1: 'Fail:', 4: 'Cannot tell:'}[code]
             self.assertIn(f'Result {line}', self.recoup('recommend', 'all.db'))
             self.assertIn(f'**Result:** {line}', self.recoup('report', 'all.db', '--format', 'md'))
             for name in '1.db', '2.db', 'all.db':

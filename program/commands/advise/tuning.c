@@ -91,7 +91,7 @@ void advice_take_tuning(struct advice *advice, const struct selection *selection
     }
     if (n > 0 && !advice->is_tuned) {
         (void)snprintf(advice->untuned, sizeof(advice->untuned),
-                       "The options omit the best row's values, because some are not Flink's.");
+                       "The options omit the best configuration's values, because some are not Flink's.");
     }
     advice_select_tuning(advice, 0);
 }

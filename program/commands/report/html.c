@@ -212,7 +212,7 @@ static void screen(struct html *page)
     overview_blocks(overview, overview->n_leading, overview->screen.n_blocks, false, DOCUMENT_HTML,
                     page->text);
     add(page, "</section>\n");
-    fold(page, "details", "All rows and reasons", "", false);
+    fold(page, "details", "All configurations and reasons", "", false);
     overview_blocks(overview, 0, overview->screen.n_blocks, true, DOCUMENT_HTML, page->text);
     add(page, "</details>\n");
 }

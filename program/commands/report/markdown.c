@@ -22,7 +22,7 @@ void overview_markdown(const struct overview *overview, struct util_text *text)
     util_text_format(text, "%" PRIu64 " runs, simulated with Recoup ", grid_count_runs(grid).runs);
     util_markup_markdown(text, grid->versions);
     util_text_add(text, ".\n\n");
-    util_text_add(text, "<details><summary>All rows and reasons</summary>\n\n");
+    util_text_add(text, "<details><summary>All configurations and reasons</summary>\n\n");
     overview_blocks(overview, 0, end, true, DOCUMENT_MARKDOWN, text);
     overview_reproduce(overview, DOCUMENT_MARKDOWN, text);
     util_text_add(text, "</details>\n");

@@ -153,7 +153,7 @@ static void describe_start(const struct settings_builder *b, struct util_text *t
     const uint32_t fixed = shown->grid->fixed;
     struct util_text values = {0};
     if (grid->has_fixes) {
-        util_text_add(text, "All points have the fixes. ");
+        util_text_add(text, "All configurations have the fixes. ");
     }
     if (!b->chart->columns[b->chart->n_columns - 1].is_sensitivity) {
         return;

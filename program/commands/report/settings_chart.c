@@ -266,7 +266,7 @@ static void add_axis(struct settings_builder *b, uint32_t axis)
     if (add_column(b, &source)) {
         memcpy((void *)b->anchors[axis], (const void *)source.anchors, sizeof(source.anchors));
     } else if (!grid->is_stepwise) {
-        util_text_format(&b->omissions, "No point differs from these only in %s. ",
+        util_text_format(&b->omissions, "No configuration differs from these only in %s. ",
                          grid_axis_title(&grid->axes[axis]));
     }
 }

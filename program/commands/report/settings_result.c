@@ -34,7 +34,7 @@ void settings_state_result(struct settings_builder *builder)
     builder->chart->title = settings_keep(builder, &text);
     if (selection_departs_from_rows(selection)) {
         selection_describe_advised_effect(selection, &text);
-        util_text_add(&text, "No point below has the advised options.");
+        util_text_add(&text, "No configuration below has the advised options.");
     } else {
         add_bars(builder->chart, selection);
     }

@@ -33,15 +33,15 @@ static const struct cli_option sweep_options[] = {
     CLI_LONGEST_PAUSE_OPTION,
     CLI_ACCEPT_OPTION,
     {"runs", "N", CLI_NUMBER(1, EXPERIMENT_RUNS_MAX), false,
-     "runs per row (40; for a job with a sink, 200)"},
+     "runs per configuration (40; for a job with a sink, 200)"},
     {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
     {"print-sweep", NULL, CLI_FLAG, false, "print the equivalent sweep file; run nothing"},
     {"db", "FILE", CLI_TEXT, false, "SQLite file for the results (the input's name with .db)"},
     {"j", "N", CLI_NUMBER(1, POOL_WORKERS_MAX), false,
      "number of processes (one per "
      "processor)"},
-    {"dry-run", NULL, CLI_FLAG, false, "show points, runs, time and disk; store nothing"},
-    {"where", "EXPR", CLI_TEXT, false, "run only the points that match: 'min-pause > 30 s'"},
+    {"dry-run", NULL, CLI_FLAG, false, "show configurations, runs, time and disk; store nothing"},
+    {"where", "EXPR", CLI_TEXT, false, "run only the configurations that match: 'min-pause > 30 s'"},
     {"retry", "STATE", CLI_CHOICE("crashed|timeout|differs"), false,
      "retry runs that ended in STATE"},
     {"shard", "I/N", CLI_TEXT, false, "run only the I-th of N parts; recoup merge combines them"},
@@ -126,7 +126,7 @@ static int check_selection(const struct sweep_command *c)
             return CLI_DONE;
         }
     }
-    cli_complain("--where matches none of the %" PRIu32 " points; to list them, use --dry-run "
+    cli_complain("--where matches none of the %" PRIu32 " configurations; to list them, use --dry-run "
                  "without --where",
                  c->sweep.n_points);
     return CLI_USAGE;
@@ -201,7 +201,7 @@ static void add_closing(struct sweep_command *c, struct document *document)
     util_shell_file(&text, c->options.database);
     util_text_add(&text, cli_arguments_value(c->arguments, "verbose") != NULL
                              ? " draws charts."
-                             : " draws charts. --verbose has all rows and reasons.");
+                             : " draws charts. --verbose has all configurations and reasons.");
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Next", &text);
 }
 

@@ -202,7 +202,7 @@ static void describe_flag(const struct grid *grid, const struct grid_point *poin
     int code = grid_review_init(&review, grid, point);
 
     if (code == SQLITE_OK) {
-        util_text_format(lines, "Do not use the best point as it is. %s: %s. ",
+        util_text_format(lines, "Do not use the best configuration as it is. %s: %s. ",
                          point->flagged->name, point->flagged->title);
         if (grid_exceeds_heap(point)) {
             util_text_format(
@@ -244,7 +244,7 @@ void grid_describe_flags(const struct grid *grid, const struct grid_point *chose
             n += grid->points[i].flagged == rule ? 1 : 0;
         }
         if (n > 0 && rule != accepted) {
-            util_text_format(lines, "%s rules out %s%u of %u points: %s.\n", rule->name,
+            util_text_format(lines, "%s rules out %s%u of %u configurations: %s.\n", rule->name,
                              grid->n_points > EAGER_POINTS_MAX ? "at least " : "", n,
                              grid->n_points, rule->title);
         }

@@ -61,8 +61,8 @@ enum grid_status grid_where(struct grid *grid, const char *text, struct scenario
         grid_select(grid, is_selected);
     } else {
         util_text_format(&grid->database.message,
-                         "--where matches no point of '%s' that has runs; the view v_setting "
-                         "lists the points",
+                         "--where matches no configuration of '%s' that has runs; the view v_setting "
+                         "lists the configurations",
                          grid->name);
     }
     free(is_selected);

@@ -343,7 +343,7 @@ static void add_warnings(const struct run_many *many, const struct run_many_summ
         note(document, "Note", UTIL_YELLOW, &text);
     }
     if (has_fixed_failure_time(&many->scenario->config)) {
-        util_text_add(&text, "The failure occurs at the same point in every run. For random "
+        util_text_add(&text, "The failure occurs at the same moment in every run. For random "
                              "times, use --failure TYPE.");
         note(document, "Note", UTIL_DIM, &text);
     }

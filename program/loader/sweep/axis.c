@@ -953,7 +953,7 @@ static void read_point(struct sweep_reader *reader, const struct scenario_node *
     point->values =
         scenario_allocate_array(&loader->memory, reader->n_axes + 1, sizeof(*point->values));
     if (map->kind != SCENARIO_NODE_MAP) {
-        scenario_error(loader, map->place, "a point is a map from axes to values, found %s",
+        scenario_error(loader, map->place, "a configuration is a map from axes to values, found %s",
                        scenario_node_kind_text(map));
         return;
     }
@@ -979,7 +979,7 @@ static void read_point(struct sweep_reader *reader, const struct scenario_node *
             continue;
         }
         if (value == NULL) {
-            scenario_error(loader, map->place, "this point has no value for the axis '%s'",
+            scenario_error(loader, map->place, "this configuration has no value for the axis '%s'",
                            axis->name);
         } else {
             point->values[a % reader->n_axes] = sweep_value_find(reader, axis, value);
@@ -991,11 +991,11 @@ void sweep_read_points(struct sweep_reader *reader, const struct scenario_node *
 {
     struct scenario_loader *loader = &reader->loader;
     if (list->count > SCENARIO_SWEEP_POINTS_MAX) {
-        scenario_error(loader, list->place, "more than %u points", SCENARIO_SWEEP_POINTS_MAX);
+        scenario_error(loader, list->place, "more than %u configurations", SCENARIO_SWEEP_POINTS_MAX);
         return;
     }
     if (reader->n_axes == 0) {
-        scenario_error(loader, list->key_place, "points need axes; list their paths under 'axes'");
+        scenario_error(loader, list->key_place, "'points' needs axes; list their paths under 'axes'");
         return;
     }
     reader->explicits =

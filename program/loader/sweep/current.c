@@ -526,7 +526,7 @@ static void check_search_starts(struct sweep_reader *reader)
                 &reader->loader, scenario_node_find(reader->root, "one-at-a-time")->key_place,
                 "'one-at-a-time' starts from the scenario's own values, but an axis lacks its "
                 "value%s%s; add that value, or remove this key",
-                sweep->n_conditions > 1 ? " in the condition of the point " : "",
+                sweep->n_conditions > 1 ? " in the condition of the configuration " : "",
                 sweep->n_conditions > 1 ? point->label : "");
             return;
         }

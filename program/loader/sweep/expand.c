@@ -209,7 +209,7 @@ static bool combination_add(struct combinations *c, const uint32_t *values, bool
     struct scenario_loader *loader = &reader->loader;
     bool holds = reader->where == NULL || sweep_where_holds(reader->where, values);
     if (holds && c->n_points == SCENARIO_SWEEP_POINTS_MAX) {
-        scenario_error(loader, scenario_file_place(reader->file), "more than %u points",
+        scenario_error(loader, scenario_file_place(reader->file), "more than %u configurations",
                        SCENARIO_SWEEP_POINTS_MAX);
         return false;
     }
@@ -350,7 +350,7 @@ static void add_explicit(struct combinations *c)
         if (c->n_points == before) {
             char why[512];
             (void)sweep_where_explain(reader->where, point->values, why, sizeof(why));
-            scenario_error(&reader->loader, point->map->place, "'where' excludes this point: %s",
+            scenario_error(&reader->loader, point->map->place, "'where' excludes this configuration: %s",
                            why);
         }
     }
@@ -371,7 +371,7 @@ static void take_errors(struct combinations *c, const struct scenario_point *poi
         }
         if (!own && c->reader->n_axes > 0) {
             message.text =
-                scenario_print(&loader->memory, "%s (at the point %s)", message.text, point->label);
+                scenario_print(&loader->memory, "%s (at the configuration %s)", message.text, point->label);
         }
         scenario_error_take(loader, &message, !own);
     }
@@ -469,7 +469,7 @@ static void report_equal(struct combinations *c, const struct scenario_point *fi
                memcmp(last->values, second->values, reader->n_axes * sizeof(*last->values)) != 0) {
             last--;
         }
-        scenario_error(loader, last->map->place, "duplicate point %s", second->label);
+        scenario_error(loader, last->map->place, "duplicate configuration %s", second->label);
         return;
     }
     const struct sweep_value *value = &reader->axes[axis].values[second->values[axis]];
@@ -575,7 +575,7 @@ static void check_runs(struct sweep_reader *reader, uint32_t n_points)
     uint64_t runs = (uint64_t)n_points * reader->sweep->replications.at_most;
     if (runs > RUNS_MAX) {
         scenario_error(&reader->loader, node != NULL ? node->place : reader->root->place,
-                       "%u points with %u replications make %" PRIu64 " runs; the limit is "
+                       "%u configurations with %u replications make %" PRIu64 " runs; the limit is "
                        "%" PRIu64,
                        (unsigned)n_points, (unsigned)reader->sweep->replications.at_most, runs,
                        RUNS_MAX);
@@ -590,7 +590,7 @@ void sweep_expand(struct sweep_reader *reader)
     add_explicit(&c);
     if (c.n_points == 0 && loader->errors_total == 0) {
         scenario_error(loader, scenario_node_find(reader->root, "where")->place,
-                       "no point is left, because this condition is false for all %u combinations",
+                       "no configuration is left, because this condition is false for all %u combinations",
                        (unsigned)c.n_excluded);
     }
     if (loader->errors_total != 0) {

@@ -221,7 +221,7 @@ static int point_changed(struct scenario *scenario, const struct scenario_point 
     scenario_error(
         loader, scenario_no_place(),
         "a file that this scenario reads has changed since the sweep was expanded; start "
-        "the sweep again (at the point %s)",
+        "the sweep again (at the configuration %s)",
         point->label);
     scenario_messages_publish(loader);
     return SCENARIO_INVALID;

@@ -585,7 +585,7 @@ async function seeds(turn) {
         byId('seeds').textContent =
             `${seed} of ${many} runs are done. They have different random ` +
             `seeds, but all use ${faults}. recoup advise spreads failures ` +
-            'over the whole job. The first two rows count these runs; the other rows describe the run ' +
+            'over the whole job. The first two lines count these runs; the others describe the run ' +
             `shown. Means per run: ${means('today')}.` +
             (changes().length ? ` With the changes: ${means('changed')}.` : '');
   }

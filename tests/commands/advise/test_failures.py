@@ -350,7 +350,7 @@ class Deadlines(Case):
                                  'faults=[{at: {uniform: {from: 0 s, to: 4 s}}, kill: master}]')
         self.assertGreater(summary['summary']['outcomes']['hung'], 0)
         self.assertLess(summary['summary']['metrics']['outage_ns']['max'], 300e9)
-        self.assertIn('same point in every run', self.text('run', 'job.yaml', *FLINK, '--runs', 2))
+        self.assertIn('same moment in every run', self.text('run', 'job.yaml', *FLINK, '--runs', 2))
 
 
 class PastedOptions(Case):

@@ -611,7 +611,7 @@ static void one_run_is_an_answer(void **state)
     assert_told(&r, "delay: 7 s (no interval)");
     assert_told(&r, "fewer than 10 runs");
     assert_told(&r, "At least 72 runs");
-    assert_told(&r, "None. No other point");
+    assert_told(&r, "None. No other configuration");
     recommendation_release(&r);
 }
 

@@ -233,7 +233,7 @@ class Report(unittest.TestCase):
                 # The details list at most 400 rows.
                 self.assertIn(len(rows_of(text)), (points, 400, 401))
                 if points > 40:
-                    self.assertIn('distinct rows: the 20 lowest and 20 highest', page.text())
+                    self.assertIn('distinct results: the 20 lowest and 20 highest', page.text())
                 self.assertEqual('two options with the largest effect' in page.text(),
                                  len(axes) > 1)
 
@@ -691,7 +691,7 @@ class Report(unittest.TestCase):
         connection.commit()
         connection.close()
         message = self.refuse(2, 'several sweeps; select one with --sweep NAME', path)
-        self.assertIn('alpha (sweep, 2 points, key', message)
+        self.assertIn('alpha (sweep, 2 configurations, key', message)
         self.refuse(2, "unknown sweep 'gamma'", path, '--sweep', 'gamma')
         self.refuse(2, "'beta' has no runs yet", path, '--sweep', 'feedbeef')
         connection = sqlite3.connect(path)

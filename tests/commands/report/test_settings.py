@@ -176,7 +176,7 @@ class Settings(unittest.TestCase):
         self.assertEqual(elements(svg, 'bar'), [])
         subtitle = ' '.join(words(svg, 'subtitle'))
         self.assertIn(re.search(r'Today, \S+ \w+ \w+', screen)[0], subtitle)
-        self.assertIn('No point below has the advised options.', subtitle)
+        self.assertIn('No configuration below has the advised options.', subtitle)
         self.call('report', 'clicks.db')
         page = (self.folder / 'clicks.html').read_text(encoding='utf-8')
         for title in 'Compared settings', 'Where work and time are lost':

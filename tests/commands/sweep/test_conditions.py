@@ -131,7 +131,7 @@ class Conditions(small_jobs.Case):
         self.assertEqual(sum(row['verdict'] != 'not-compared' for row in result['rows']), 2)
         self.assertEqual(result['best']['point'], 'workers=4, min-pause=10min')
         for where, message in (('worker == 2', "--where:1:1: unknown axis 'worker'"),
-                               ('workers == 3', 'matches no point'),
+                               ('workers == 3', 'matches no configuration'),
                                ('min-pause > 4', 'cannot be compared')):
             for objective in (), ('--minimize', 'delay'):
                 done = self.user.run('recommend', 's.db', '--where', where, *objective, codes=(2,))

@@ -30,7 +30,7 @@ class Fixes(Case):
         self.user.write('study.yaml', 'version: 1\nname: study\nscenario: job.yaml\n'
                         'failure: crash\nfixes: advised\nwhere: min-pause < 3 min\n'
                         'axes: [{path: min-pause, values: [10 s]}]\n')
-        self.assertRegex(self.sweep('study.yaml'), r'^The best row has min-pause 10 s\.')
+        self.assertRegex(self.sweep('study.yaml'), r'^The best configuration has min-pause 10 s\.')
 
     def test_wrong_uses_are_rejected(self):
         for text, words, expected in (

@@ -152,7 +152,7 @@ class Bandwidth(Runs):
 
     def test_a_sweep_names_the_backlog_and_draws_the_lag(self):
         screen = unwrapped(self.sweep_file({'min-pause': '300 ms, 5 s'}))
-        self.assertIn(f'{TOO_SLOW} for some rows', screen)
+        self.assertIn(f'{TOO_SLOW} for some configurations', screen)
         self.assertEqual(self.result()['best'], 'min-pause=5s')
         chart = ('report', 'study.db', '--metric=log-lag')
         self.assertRegex(self.user.run(*chart, '--figure=axis').stdout, r'300 ms: [12]\d(\.\d)? s')

@@ -328,21 +328,21 @@ class Growing(SweepCase):
 
     def test_a_condition_that_fits_nothing_is_told(self):
         self.sweep('--where', 'flush-interval > 1 d', code=2,
-                   words=['matches none of the 3 points'])
+                   words=['matches none of the 3 configurations'])
         self.assertNotIn('warning', self.sweep('--where', 'flush-interval == 1 s').stderr)
 
     def test_other_points_are_another_sweep(self):
         self.sweep()
         before = self.hash()
         self.sweep_file(values='100 ms, 1 s')
-        self.sweep(code=2, words=['1 point that this file no longer has', 'values were removed',
+        self.sweep(code=2, words=['1 configuration that this file no longer has', 'values were removed',
                                   'another database or sweep name'])
         self.sweep_file(more='sobol: {points: 2, axes: [{path: storage.append, name: io,'
                         ' from: 1 ms, to: 2 ms}]}')
         self.sweep(code=2, words=['its axes changed from flush-interval to flush-interval, io'])
         self.write('tiny.yaml', SCENARIO.replace('to: 2 s', 'to: 3 s'))
         self.sweep_file()
-        self.sweep(code=2, words=['3 points', 'the scenario has changed', 'to: 2 s}}\' before',
+        self.sweep(code=2, words=['3 configurations', 'the scenario has changed', 'to: 2 s}}\' before',
                                   'to: 3 s}}\' now'])
         self.write('tiny.yaml', SCENARIO)
         for more, why in (('seed: 5', 'its seed changed from 1 to 5'),
@@ -379,7 +379,7 @@ class Growing(SweepCase):
 class Asking(SweepCase):
     def test_a_dry_run_changes_nothing(self):
         self.expect(0, 'sweep', 'small.yaml', '--dry-run',
-                    words=['3 points', 'flush-interval=2s', 'Runs: 24 to do, 0 done',
+                    words=['3 configurations', 'flush-interval=2s', 'Runs: 24 to do, 0 done',
                            'trial runs', 'of disk'])
         self.expect(0, 'sweep', 'small.yaml', '--dry-run', '--db', 'new.db')
         self.assertFalse(os.path.exists(self.path('new.db')))

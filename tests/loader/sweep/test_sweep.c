@@ -416,7 +416,7 @@ static void FilesThatChangeAreNoticed(void **state)
     assert_u64(scenario.n_errors, 1);
     assert_text(scenario.errors[0].text,
                 "a file that this scenario reads has changed since the sweep was expanded; start "
-                "the sweep again (at the point workers=2)");
+                "the sweep again (at the configuration workers=2)");
     scenario_release(&scenario);
     scenario_sweep_release(&s);
 }

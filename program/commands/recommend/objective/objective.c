@@ -214,11 +214,11 @@ static void describe_runner_up(const struct recommendation *r, struct util_text 
     const bool is_open = state == CLAIM_SAME || state == CLAIM_UNCLEAR;
 
     if (r->runner_up == GRID_NONE) {
-        util_text_add(text, "None. No other point meets the requirements.");
+        util_text_add(text, "None. No other configuration meets the requirements.");
         return;
     }
     util_shown(text, recommend_label(&r->grid->points[r->runner_up]));
-    util_text_add(text, ". Difference from the selected point: ");
+    util_text_add(text, ". Difference from the selected configuration: ");
     if (r->difference.lacks_common_runs) {
         util_text_add(text, "too few common runs.");
         return;
@@ -344,7 +344,7 @@ static void add_effects(const struct recommendation *r, struct document *documen
     document_add(document, DOCUMENT_TABLE, DOCUMENT_VERBOSE, "lrr", &text);
     if (r->too_large) {
         document_format(document, DOCUMENT_TEXT, DOCUMENT_VERBOSE,
-                        "The influence of the axes is not analysed: %" PRIu32 " points with this "
+                        "The influence of the axes is not analysed: %" PRIu32 " configurations with this "
                         "many values are too many for an analysis of variance.",
                         r->n_candidates);
     }

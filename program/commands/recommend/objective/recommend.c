@@ -45,7 +45,7 @@ static bool check_answerable(struct recommendation *r)
                          "into another database",
                          database->path, r->missing->name, r->grid->name,
                          r->missing->known == MODEL_KNOWN_HEAP_MODEL
-                             ? "select points with job recovery and a Flink profile by --where, or "
+                             ? "select configurations with job recovery and a Flink profile by --where, or "
                              : "");
         return false;
     }
@@ -54,7 +54,7 @@ static bool check_answerable(struct recommendation *r)
         answer->n_members > 0 ? &answer->members[0]->faults : &answer->faults;
 
     if (run_fault_counts_lack_hits(faults)) {
-        util_text_format(&database->message, "%s: no point can be judged, because ",
+        util_text_format(&database->message, "%s: no configuration can be judged, because ",
                          database->path);
         run_hits_describe_lack(faults->hits, &database->message);
         util_text_add(&database->message, "; " RUN_HITS_REMEDY);

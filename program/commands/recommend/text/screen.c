@@ -40,7 +40,7 @@ static void describe_gap(const struct ranking *t, struct util_text *text)
         util_text_add(text, "no run met a failure; sweep with --failure crash");
         break;
     case RANKING_ALL_DROPPED:
-        util_text_add(text, "every row is ruled out");
+        util_text_add(text, "every configuration is ruled out");
         break;
     case RANKING_ONE_MOMENT:
         util_text_format(text,
@@ -101,7 +101,7 @@ void selection_describe_answer(const struct selection *selection, struct util_te
         util_text_bytes(text, advised->text,
                         end != NULL ? (size_t)(end + 1 - advised->text) : strlen(advised->text));
     } else if (has_failing_best(selection)) {
-        util_text_add(text, "Fix the failures before you tune: in the best row, ");
+        util_text_add(text, "Fix the failures before you tune: in the best configuration, ");
         run_outcomes_explain(&t->grid->points[t->best].outcomes, text);
         util_text_char(text, '.');
     } else if (t->gap == RANKING_NO_SETTINGS && selection_describe_conditions(selection, text)) {
@@ -163,7 +163,7 @@ static void add_bad_runs(const struct ranking *t, struct document *document)
     if (cell.bad == 0) {
         return;
     }
-    util_text_add(&text, t->best != GRID_NONE ? "In the best row, " : "In one row, ");
+    util_text_add(&text, t->best != GRID_NONE ? "In the best configuration, " : "In one configuration, ");
     run_outcomes_explain(outcomes, &text);
     util_text_char(&text, '.');
     if (cell.wrong > outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT]) {
@@ -188,7 +188,7 @@ static void add_answer(const struct selection *selection, struct document *docum
     if (t->gap == RANKING_NO_GAP) {
         selection_describe_best_gain(selection, &text);
     } else if (t->gap == RANKING_EARLIER_RULE && t->best != GRID_NONE) {
-        util_text_add(&text, " The row that it chose is marked as best.");
+        util_text_add(&text, " The configuration that it chose is marked as best.");
     }
     document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
     if (t->gap == RANKING_NO_SETTINGS) {
@@ -207,9 +207,9 @@ static void add_varied_answer(const struct selection *selection, struct document
     selection_describe_best_gain(selection, &text);
     if (t->recommended != t->best && t->recommended != t->grid->current) {
         util_text_add(&text, " The advice below tries every failure type, and has other "
-                             "options than that row.");
+                             "options than that configuration.");
     } else if (t->recommended != t->best) {
-        util_text_add(&text, " The advice below does not use that row.");
+        util_text_add(&text, " The advice below does not use that configuration.");
     }
     document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
     add_bad_runs(t, document);
@@ -411,7 +411,7 @@ static void add_notes(const struct selection *selection, struct document *docume
         const struct grid_point *point = i == 0 ? center : &selection->grid->points[i - 1];
 
         if (run_backlog_matters(&point->backlog)) {
-            run_backlog_describe(&point->backlog, i == 0 ? "" : " for some rows", &text);
+            run_backlog_describe(&point->backlog, i == 0 ? "" : " for some configurations", &text);
         }
     }
     document_add(document, DOCUMENT_NOTE,
@@ -459,8 +459,8 @@ static void add_result(const struct selection *selection, struct document *docum
     } else {
         util_text_add(&text, selection->advice.screen.n_blocks > 0 ? "The advised options pass."
                              : selection->rankings[selection->shown].best != GRID_NONE
-                                 ? "The best row passes."
-                                 : "Every row passes.");
+                                 ? "The best configuration passes."
+                                 : "Every configuration passes.");
         add_first_line(" Risk", &result->warnings, &text);
     }
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Result", &text);

@@ -419,7 +419,7 @@ static void add_table(struct table *table, enum document_length from, enum docum
     document_add(document, DOCUMENT_TABLE, from, alignment, &table->text);
     if (n_omitted > 0) {
         document_format(document, DOCUMENT_TEXT, from,
-                        "%" PRIu32 " rows with more lost work are omitted.", n_omitted);
+                        "%" PRIu32 " configurations with more lost work are omitted.", n_omitted);
     }
     document_limit(document, first, to);
 }

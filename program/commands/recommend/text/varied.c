@@ -28,7 +28,7 @@ static void describe_gain(const struct selection *selection, struct util_text *t
     const char *lead = ": ";
 
     util_text_add(text, grid->fixed == grid->current ? " Against the current values"
-                                                     : " Against the unchanged row");
+                                                     : " Against the unchanged configuration");
     if (selection->n_with_runs > 1) {
         util_text_add(text, " for ");
         util_shown(text, selection->grid->conditions[selection->shown].label);
@@ -76,10 +76,10 @@ static uint32_t count_agreeing(const struct selection *selection)
 static void describe_best_of_conditions(const struct selection *selection, struct util_text *text)
 {
     const uint32_t n_agreeing = count_agreeing(selection);
-    const char *separator = "The best row depends on the condition: ";
+    const char *separator = "The best configuration depends on the condition: ";
 
     if (n_agreeing == selection->n_with_runs || selection->n_with_runs > NAMED_CONDITIONS_MAX) {
-        util_text_add(text, "The best row has ");
+        util_text_add(text, "The best configuration has ");
         describe_best_values(&selection->rankings[selection->shown], text);
         util_text_format(text, " in %" PRIu32 " of %" PRIu32 " conditions.", n_agreeing,
                          selection->n_with_runs);
@@ -106,9 +106,9 @@ void selection_describe_best(const struct selection *selection, struct util_text
         describe_best_of_conditions(selection, text);
         return;
     }
-    util_text_add(text, t->best != grid->fixed     ? "The best row has "
+    util_text_add(text, t->best != grid->fixed     ? "The best configuration has "
                         : t->best == grid->current ? "The current values are best: "
-                                                   : "With the fixes, the best row keeps ");
+                                                   : "With the fixes, the best configuration keeps ");
     describe_best_values(t, text);
     if (selection->grid->n_conditions > 1) {
         util_text_add(text, " for ");

@@ -194,7 +194,7 @@ static void say_points(const struct sweep_runner *runner, struct util_text *text
     for (uint32_t p = 0; p < sweep->n_points; p++) {
         selected += runner->points[p].selected ? 1 : 0;
     }
-    util_text_format(text, "\n%" PRIu32 " points", database_sweep_count_points(sweep));
+    util_text_format(text, "\n%" PRIu32 " configurations", database_sweep_count_points(sweep));
     if (selected < database_sweep_count_points(sweep)) {
         util_text_format(text, ", %" PRIu32 " selected by --where", selected);
     }
@@ -237,7 +237,7 @@ static void say_replications(const struct scenario_replications *r, struct util_
     char width[UTIL_UNITS_SIZE];
 
     if (r->tuning > 0 || !r->until) {
-        util_text_format(text, "Runs per point: %" PRIu32 "\n", r->at_least);
+        util_text_format(text, "Runs per configuration: %" PRIu32 "\n", r->at_least);
         return;
     }
     if (r->relative) {
@@ -246,7 +246,7 @@ static void say_replications(const struct scenario_replications *r, struct util_
         (void)snprintf(width, sizeof(width), "%" PRId64 " %s", r->half_width, r->metric->unit);
     }
     util_text_format(text,
-                     "%" PRIu32 " to %" PRIu32 " runs per point, until the mean of %s is known "
+                     "%" PRIu32 " to %" PRIu32 " runs per configuration, until the mean of %s is known "
                      "to within %s (%g%% confidence)\n",
                      r->at_least, r->at_most, r->metric->name, width,
                      (double)r->confidence_nano / 1e7);
@@ -374,7 +374,7 @@ static bool look_at_sensitivities(const struct sweep_runner *runner, uint64_t *r
 
         ok = imagine_plan(&one);
         *runs += one.total;
-        util_text_format(text, "Also %s: %" PRIu32 " points with %" PRIu32 " runs each\n",
+        util_text_format(text, "Also %s: %" PRIu32 " configurations with %" PRIu32 " runs each\n",
                          one.sweep->name, one.sweep->n_points, one.sweep->replications.at_most);
         sweep_queue_release(&one);
         database_plan_release(&one.plan);
