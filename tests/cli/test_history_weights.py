@@ -219,16 +219,24 @@ class Schedules(Case):
         self.assert_close(month['lost_work_ns'],
                           30 * result['summary']['metrics']['lost_work_ns']['mean'], 0.05)
 
-    def test_a_schedule_without_a_hit_leaves_the_test_to_the_failure_types(self):
+    def test_no_command_passes_a_schedule_without_a_hit(self):
+        doubt = "not tested, because no start meets a failure of the history; set 'history-start"
+        for number, more in enumerate(('', 'expect: {delay: {at-most: 1 h}}')):
+            self.describe(start='{first: 1 h, every: 1 d}', more=more)
+            self.assertIn(doubt, self.recoup('bless', 'job.yaml', '--why', 'Test.', '--runs', 20))
+            for command, *words in (('run', '--runs', 10), ('sweep', '--db', f'{number}.db'),
+                                    ('check',)):
+                self.assertIn(doubt, self.recoup(command, 'job.yaml', *words, codes=(4,)))
+            self.output('run', 'job.yaml', '--runs', 10, '--set', 'history-start=random')
+
+    def test_a_schedule_without_a_hit_tests_no_statistical_bound(self):
+        self.describe(start='{first: 1 h, every: 1 d}',
+                      more='expect: {delay: {statistic: mean, at-most: 1 h}}')
+        self.assertEqual(self.summary(codes=(4,))['statistical_bounds'][0]['result'], 'not-tested')
+
+    def test_a_failure_type_tests_a_schedule_without_a_hit(self):
         self.describe(start='{first: 1 h, every: 1 d}')
-        self.assertRegex(self.recoup('run', 'job.yaml', '--runs', 10, codes=(4,)),
-                         'No start of the job meets a failure.* --failure crash')
         self.output('run', 'job.yaml', '--runs', 10, '--failure', 'crash')
-        screen = self.recoup('sweep', 'job.yaml', '--db', 'job.db')
-        self.assertIn('No start of the job meets a failure', screen)
-        self.assertIn('Means with a JobManager crash', screen)
-        self.output('bless', 'job.yaml', '--why', 'Test.', '--runs', 20)
-        self.assertIn('no start meets a failure', self.recoup('check', 'job.yaml'))
 
     def test_bad_schedules_are_rejected(self):
         for start, message in (('{first: 1 h}', 'exactly the keys'), ('{}', 'exactly the keys'),

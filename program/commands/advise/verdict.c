@@ -53,7 +53,6 @@ static void judge_runs(const struct advice *advice, const struct scenario *scena
 
     own->tests_expect = true;
     own->bounds = bounds;
-    own->has_failure_types = true;
     run_tally_note_faults(own, &faults);
     run_judge_scenario(scenario, tallies, SCENARIO_FAILURE_COUNT, judgement);
     if (advice->job.input.accepts_duplicates && judgement->wrong != NULL &&

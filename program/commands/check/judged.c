@@ -157,10 +157,6 @@ static void note_idle_faults(const struct run_fault_counts *faults, struct util_
 {
     run_fault_counts_describe(faults, notes);
     util_text_add(notes, notes->size > 0 ? "\n" : "");
-    if (run_hits_are_impossible(faults->hits)) {
-        util_text_add(notes, "no start meets a failure of the history, so only the failure "
-                             "types test recovery\n");
-    }
 }
 
 // Returns the tally of the scenario's own faults, without its pointers.
@@ -189,7 +185,6 @@ static struct run_tally judge_cases(struct check_judged *judged, const struct sc
     own->tests_expect = true;
     own->bounds = bounds;
     own->keeps_starts = sample->own_set != NULL;
-    own->has_failure_types = true;
     judged->lacks_hits = run_hits_are_few(faults.hits);
     run_tally_note_faults(own, &faults);
     run_judge_scenario(scenario, tallies, many->n_cases, &judged->judgement);

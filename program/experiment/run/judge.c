@@ -214,9 +214,9 @@ static void doubt_faults(const struct scenario *scenario, const struct run_tally
                                                          : "; " RUN_HITS_REMEDY);
         run_add_new_lines(&j->doubts, "", util_text_string(&line));
     } else if (run_hits_are_impossible(tally->hits) && tally->lacks_injection) {
-        util_text_format(&line, "no start meets a failure of the history%s",
-                         scenario->expects ? "" : "; use --failure crash");
-        run_add_new_lines(&j->doubts, "", tally->has_failure_types ? "" : util_text_string(&line));
+        util_text_add(&line, "no start meets a failure of the history; "
+                             "set 'history-start: random'");
+        run_add_new_lines(&j->doubts, "", util_text_string(&line));
     } else if (lacks_fault(scenario, tally)) {
         util_text_char(&line, '\'');
         util_shown(&line, tally->absent);

@@ -36,7 +36,6 @@ struct run_tally { // starts zeroed; pointers are borrowed
     const char *absent;    // a fault that stayed away although it had its chance; or NULL
     struct run_hits hits;
     bool keeps_starts;              // a baseline decides their kind, and not the scenario
-    bool has_failure_types;         // other tallies test recovery, even if no start meets a failure
     const struct run_bound *bounds; // the statistical ones of the scenario; NULL for one run
     const struct scenario_verdict *verdict; // of a single run; otherwise NULL
     // Why such a run leaves those bounds untested; NULL if another tally tests them.

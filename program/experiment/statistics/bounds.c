@@ -144,8 +144,7 @@ static void doubt(const struct scenario_expectation *expectation,
         util_text_add(&reason, "some runs were cut off");
     } else if (run_hits_are_few(runs->faults.hits)) {
         run_hits_describe_lack(runs->faults.hits, &reason);
-    } else if (run_fault_counts_are_zero(&runs->faults) &&
-               !run_hits_are_impossible(runs->faults.hits)) {
+    } else if (run_fault_counts_are_zero(&runs->faults)) {
         util_text_add(&reason, RUN_BOUND_NO_FAULT);
     }
     if (bound->state == RUN_BOUND_MET && reason.size > 0) {

@@ -105,7 +105,7 @@ static void describe_history(const struct advice *advice, struct util_text *text
     util_text_char(text, ' ');
     run_outcomes_describe_hits(&after->outcomes, text);
     if (after->hit_delay.n == 0) {
-        util_text_add(text, ", so only the usual failure types test recovery.");
+        util_text_char(text, '.');
         return;
     }
     const struct advice_words delay = word_mean(RUN_COST_EFFECTIVE_DELAY, &after->hit_delay);
