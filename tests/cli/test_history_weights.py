@@ -162,6 +162,14 @@ class Answers(Case):
         self.assertRegex(self.recoup('advise', 'job.yaml', '--no-tune'),
                          r'Per run of the job 0% 0\.00[1-9] ')
 
+    def test_the_month_has_the_margins_of_run(self):
+        month = self.json('advise', 'job.yaml', '--no-tune')['month_today']
+        screen = self.recoup('run', 'job.yaml', '--runs', 40).partition('Mean per run')[2]
+        for total, label in ('lost_work_ns', 'lost work'), ('delay_ns', 'effective delay'):
+            shown_s = re.search(rf'{label} \S+ ± (0\.\d+) (slot-)?s', screen)[1]
+            margin_s = month['margins'][total] / month['runs_milli'] / 1e6
+            self.assertEqual(f'{margin_s:.{len(shown_s) - 2}f}', shown_s)
+
     def test_the_advice_has_more_runs_for_outages(self):
         self.describe('{at: {trace: spot.csv, column: time}, freeze: taskmanager, for: 5 h}')
         self.recoup('sweep', 'job.yaml', '--vary=min-pause=1min', '--db=job.db', '--exit-zero')

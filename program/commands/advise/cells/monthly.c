@@ -116,16 +116,17 @@ static void add_resubmissions(struct seed_totals *seeds, uint64_t n)
     }
 }
 
-static double margin_of(const struct seed_totals *seeds, const struct database_runs *usual,
+// `strata` has a run of each seed, and gives its position.
+static double margin_of(const struct seed_totals *seeds, const struct database_runs *strata,
                         enum advise_total total)
 {
-    double *values = util_calloc(usual->n, sizeof(*values));
-    uint32_t *positions = util_calloc(usual->n, sizeof(*positions));
-    for (uint64_t i = 0; i < usual->n; i++) {
+    double *values = util_calloc(strata->n, sizeof(*values));
+    uint32_t *positions = util_calloc(strata->n, sizeof(*positions));
+    for (uint64_t i = 0; i < strata->n; i++) {
         values[i] = seeds[i].of[total];
-        positions[i] = usual->runs[i].position;
+        positions[i] = strata->runs[i].position;
     }
-    double margin = stats_stratified_half_width(values, positions, usual->n, STATS_CONFIDENCE);
+    double margin = stats_stratified_half_width(values, positions, strata->n, STATS_CONFIDENCE);
     free(values);
     free(positions);
     return margin;
@@ -209,7 +210,8 @@ static struct advise_monthly estimate_job(const struct estimation *e, uint32_t i
     }
     for (enum advise_total total = 0; is_complete && total < ADVISE_TOTALS; total++) {
         month.totals[total] = month.runs * mean_of(seeds, usual->n, total);
-        month.margins[total] = month.runs * margin_of(seeds, usual, total);
+        // With a history, the usual runs have plain starts, and so no positions.
+        month.margins[total] = month.runs * margin_of(seeds, e->has_history ? own : usual, total);
     }
     free(seeds);
     month.failures = month.runs * exposure.total;
