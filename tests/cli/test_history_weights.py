@@ -246,6 +246,12 @@ class Schedules(Case):
         self.describe(start='{first: 1 h, every: 1 d}')
         self.output('run', 'job.yaml', '--runs', 10, '--failure', 'crash')
 
+    def test_a_sweep_tunes_for_a_crash_only_if_the_job_ends_before_each_failure(self):
+        # The job takes just over 50 min, and the nearest failures are at 7:00.
+        for first, failure in ('369 min', 'crash'), ('370 min', 'scenario'):
+            self.describe(start=f'{{first: {first}, every: 1 d}}')
+            self.assertIn(f'failure: {failure}', self.output('sweep', 'job.yaml', '--print-sweep'))
+
     def test_bad_schedules_are_rejected(self):
         for start, message in (('{first: 1 h}', 'exactly the keys'), ('{}', 'exactly the keys'),
                                ('{first: 1 h, every: 1 d, last: 2 d}', 'exactly the keys'),

@@ -19,7 +19,7 @@ enum advise_status advice_find_plan(struct advice *advice, const struct advise_i
     struct advise_job *job = &advice->job;
 
     memset(advice, 0, sizeof(*advice));
-    if (advise_job_open(job, input) != ADVISE_OK) {
+    if (advise_job_open(job, input) != ADVISE_OK || advise_job_settle_failure(job) != ADVISE_OK) {
         return job->status;
     }
     advice_propose(advice, NULL);

@@ -271,7 +271,8 @@ static int open_job(struct cli_advisor *advisor, struct advice_sweep_job *advise
     input.n_vary = advised->vary.n_sets;
     input.sweep = NULL;
     input.keeps_profile = true;
-    if (code == CLI_DONE && advise_job_open(job, &input) == ADVISE_OK) {
+    if (code == CLI_DONE && advise_job_open(job, &input) == ADVISE_OK &&
+        advise_job_settle_failure(job) == ADVISE_OK) {
         code = check_failure(job, input.chooses_failure ? NULL : &input.failure);
     }
     if (job->note[0] != '\0') {

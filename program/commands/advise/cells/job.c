@@ -13,7 +13,6 @@
 #include "loader/storage_profiles.h"
 #include "util/allocate.h"
 #include "util/json.h"
-#include "util/memory_limit.h"
 #include "util/names.h"
 
 #define CACHE_BYTES (UINT32_C(32) << 20) // about 20,000 runs
@@ -142,31 +141,8 @@ static bool varies_own_failure(const struct advise_job *job)
     return varies;
 }
 
-// Whether each start of a schedule is too far from the next failure. Only a run shows how long the
-// job takes. One that has no result is made again later, and its error is reported then.
-static bool avoids_history(const struct advise_job *job)
-{
-    const struct model_config *config = &job->scenario.config;
-    const struct model_run_options options = {.invariants = MODEL_INVARIANTS_OFF,
-                                              .omits_fingerprint = true};
-    struct model_result result = {0};
-    struct sim_arena arena;
-
-    if (config->history.every_ns == 0 || config->history.sampling != MODEL_SAMPLING_WEIGHTED ||
-        config->history.entries[0].lead_ns < job->context.job.min_duration_ns) {
-        return false;
-    }
-    sim_arena_init(&arena, util_memory_share(1));
-    const bool avoids = model_run_pair(config, &options, &arena, &result, NULL) == 0 &&
-                        result.history.weight_nano == 0;
-
-    model_result_release(&result);
-    sim_arena_release(&arena);
-    return avoids;
-}
-
 // A crash would drop what the user has written, or leave the bounds untested.
-static bool prefers_own_faults(const struct advise_job *job)
+static bool prefers_own_faults(const struct advise_job *job, bool avoids_history)
 {
     const struct scenario *scenario = &job->scenario;
     const struct model_fault *first = scenario->config.faults;
@@ -177,21 +153,47 @@ static bool prefers_own_faults(const struct advise_job *job)
     if (varies_failure(job) && has_axis(job, "faults.0.at") && model_fault_follows_event(first)) {
         return false;
     }
-    return varies_own_failure(job) ||
-           (scenario->config.history.has_start && !avoids_history(job)) ||
+    return varies_own_failure(job) || (scenario->config.history.has_start && !avoids_history) ||
            advise_job_varies(job, "history-start") ||
            (scenario_failure_changes(scenario, &job->input.failure) &&
             (scenario_has_many_failures(scenario) || scenario->n_statistical_bounds > 0 ||
              scenario_failure_replaces_override(scenario)));
 }
 
-static void choose_failure(struct advise_job *job)
+// Whether all starts of a schedule may be too far from the next failure. Only runs show how long
+// the job takes.
+static bool may_avoid_history(const struct advise_job *job)
 {
+    const struct model_history *history = &job->scenario.config.history;
+
+    return history->every_ns > 0 && history->sampling == MODEL_SAMPLING_WEIGHTED &&
+           history->entries[0].lead_ns >= job->context.job.min_duration_ns;
+}
+
+// `own` are the outcomes with the scenario's faults, or zeroed if no runs were needed.
+static void choose_failure(struct advise_job *job, const struct run_outcomes *own)
+{
+    const bool avoids_history = own->is_weighted && own->weighted_hits == 0;
+
     if (advise_job_varies(job, "faults") ||
-        (job->input.chooses_failure && prefers_own_faults(job))) {
+        (job->input.chooses_failure && prefers_own_faults(job, avoids_history))) {
         job->input.failure.type = SCENARIO_FAILURE_SCENARIO;
     }
     job->varies_failure = varies_failure(job);
+}
+
+enum advise_status advise_job_settle_failure(struct advise_job *job)
+{
+    struct run_outcomes own = {0};
+
+    if (job->input.chooses_failure && may_avoid_history(job)) {
+        const struct advise_cells cells = advise_simulate(job, &(struct advise_variant){0},
+                                                          ADVISE_ONLY(SCENARIO_FAILURE_SCENARIO));
+
+        own = advise_summarize(job, cells.of[SCENARIO_FAILURE_SCENARIO]).outcomes;
+    }
+    choose_failure(job, &own);
+    return job->status;
 }
 
 // --- the job -------------------------------------------------------------------------------------
@@ -213,7 +215,6 @@ enum advise_status advise_job_open(struct advise_job *job, const struct advise_i
                 job->input.rates.period_ns = job->scenario.config.history.every_ns;
             }
             note_storage(job, &original);
-            choose_failure(job);
         }
         scenario_release(&original);
     }

@@ -115,6 +115,9 @@ struct advise_job {
 
 // Loads the job, or only makes the context if there is none. It must be released in any case.
 enum advise_status advise_job_open(struct advise_job *job, const struct advise_input *input);
+// Sets the failure that the sweep of an opened job tunes for, and `varies_failure`. A schedule in a
+// history may need a cell for that. Returns the job's status.
+enum advise_status advise_job_settle_failure(struct advise_job *job);
 // Whether the input has an axis with this path.
 bool advise_job_varies(const struct advise_job *job, const char *path);
 // Frees the job. Accepts a zeroed one.
