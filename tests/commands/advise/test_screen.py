@@ -159,8 +159,16 @@ class Failures(Case):
     def test_an_unsafe_window_shows_a_bound(self):
         self.start('filesystem', HA, 'flink-2.3')
         screen = self.screen(*ADVISE)
-        self.assertTrue(self.cells(screen, 'JobManager pause')[2].endswith('<1.5%'), screen)
+        self.assertEqual(self.cells(screen, 'JobManager pause')[2], '1% -> 0%')
         self.assertIn('--accept', self.command(screen, 'SINK-TWICE'))
+        # A sweep has the shortest form of the table. 0 of 200 runs give 1 - 0.05^(1/200).
+        sweep = self.user.run('sweep', 'job.yaml', '--vary=min-pause=3min', '--exit-zero').stdout
+        for each in screen, sweep:
+            self.assertEqual(re.findall(r'(?m)^0% +Wrong output .* up to (\S+)', each), ['1.5%'])
+
+    def test_a_job_without_an_unsafe_window_shows_no_bound(self):
+        self.start(None, HA)
+        self.assertNotRegex(self.screen(*ADVISE), r'(?m)^0% ')
 
     def test_a_sink_that_is_not_simulated_is_unknown(self):
         self.start(None, SAFE)

@@ -84,21 +84,13 @@ static void add_pair(struct advice_words before, struct advice_words after, stru
     }
 }
 
-// Runs without wrong output do not rule it out if the sink has an unsafe window, or if the model
-// lacks the sink. The bound has a confidence of 95%.
+// Runs without wrong output say nothing if the model lacks the sink.
 static struct advice_words word_wrong(const struct advice *advice, const struct choice_cell *cell)
 {
-    struct advice_words words = {"<"};
-
     if (cell->wrong == 0 && advice->job.scenario.unsimulated_damage != NULL) {
         return (struct advice_words){"unknown"};
     }
-    if (cell->wrong > 0 || cell->runs == 0 || !hazard_can_duplicate(&advice->job.context.job)) {
-        return advice_percent(choice_share(cell, cell->wrong));
-    }
-    (void)snprintf(words.text, sizeof(words.text), "<%.30s",
-                   advice_percent(1 - pow(0.05, 1.0 / cell->runs)).text);
-    return words;
+    return advice_percent(choice_share(cell, cell->wrong));
 }
 
 static bool has_wrong_runs(const struct advice *advice)
@@ -195,6 +187,12 @@ static void add_each_run(const struct advice *advice, struct util_text *text)
     add_costs(advice, means[ADVISE_TOTAL_LOST_NS], means[ADVISE_TOTAL_DELAY_NS], word_small, text);
 }
 
+static bool shows_type(const struct advice *advice, enum scenario_failure_type type)
+{
+    return advice_has_type(advice, type) || advice->rows[ADVICE_AS_WRITTEN].counts[type].bad > 0 ||
+           advice->rows[advice_shown_row(advice)].counts[type].bad > 0;
+}
+
 static void add_table(const struct advice *advice, enum document_length from,
                       struct document *document)
 {
@@ -212,15 +210,38 @@ static void add_table(const struct advice *advice, enum document_length from,
                      has_wrong ? TAB "Wrong output" : "", advice_work_unit(advice).name,
                      advice_delay_unit(advice).name);
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        const bool has_bad_runs = advice->rows[ADVICE_AS_WRITTEN].counts[type].bad > 0 ||
-                                  advice->rows[shown].counts[type].bad > 0;
-
-        if (advice_has_type(advice, type) || has_bad_runs) {
+        if (shows_type(advice, type)) {
             add_type(advice, type, &text);
         }
     }
     add_each_run(advice, &text);
     document_add(document, DOCUMENT_TABLE, from, has_wrong ? "lrrrr" : "lrrr", &text);
+}
+
+// Runs without wrong output do not rule it out if the sink has an unsafe window. The bound of the
+// smallest such sample holds for each 0% of the column.
+static void add_bound(const struct advice *advice, enum document_length from,
+                      struct document *document)
+{
+    const enum advice_row_id ids[] = {ADVICE_AS_WRITTEN, advice_shown_row(advice)};
+    struct util_text text = {0};
+    double bound = 0;
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        for (size_t i = 0; shows_type(advice, type) && i < 2; i++) {
+            const struct choice_cell *cell = &advice->rows[ids[i]].counts[type];
+
+            if (cell->wrong == 0 && cell->runs > 0) {
+                bound = fmax(bound, 1 - pow(0.05, 1.0 / cell->runs));
+            }
+        }
+    }
+    if (bound > 0 && hazard_can_duplicate(&advice->job.context.job) &&
+        advice->job.scenario.unsimulated_damage == NULL) {
+        util_text_format(&text, "Wrong output was not seen, but may be up to %s (95%% confidence).",
+                         advice_percent(bound).text);
+    }
+    document_add(document, DOCUMENT_NOTE, from, "0%", &text);
 }
 
 // --- the damage ----------------------------------------------------------------------------------
@@ -333,6 +354,7 @@ void advice_add_failures(const struct advice *advice, enum document_length from,
 {
     if (advice_has_runs(advice)) {
         add_table(advice, from, document);
+        add_bound(advice, from, document); // no screen may have the table without it
         add_worse(advice, from, document);
         add_damage(advice, from + 1, document);
         add_remedy(advice, from + 1, document);
