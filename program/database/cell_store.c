@@ -15,6 +15,7 @@
 struct database_stored_cell {
     char *job, *failure, *options;
     struct database_runs *runs;
+    struct run_fault_counts faults;
     char *path; // of a file that has all these runs; "" if none has
     bool is_used;
 };
@@ -38,6 +39,7 @@ static void release_cell(struct database_stored_cell *cell)
     free(cell->failure);
     free(cell->options);
     free(cell->runs);
+    run_fault_counts_release(&cell->faults);
     free(cell->path);
 }
 
@@ -59,12 +61,13 @@ static struct database_stored_cell *put(struct database_cell_store *store,
                                           .failure = util_strdup(cell->failure),
                                           .options = util_strdup(cell->options),
                                           .runs = database_runs_copy(cell->runs, cell->runs->n),
+                                          .faults = run_fault_counts_copy(&cell->faults),
                                           .path = util_strdup(path)};
     return kept;
 }
 
 struct database_runs *database_cell_store_find(struct database_cell_store *store, int64_t id,
-                                               uint32_t n)
+                                               uint32_t n, struct run_fault_counts *faults)
 {
     struct database_stored_cell *cell = find(store, id);
 
@@ -72,6 +75,7 @@ struct database_runs *database_cell_store_find(struct database_cell_store *store
         return NULL;
     }
     cell->is_used = true;
+    *faults = run_fault_counts_copy(&cell->faults);
     return database_runs_copy(cell->runs, n);
 }
 
@@ -126,13 +130,15 @@ void database_cell_store_read(struct database_cell_store *store, const char *pat
         while (database_statement_row(&s)) {
             struct database_runs *runs =
                 database_cell_read(&database, sqlite3_column_int64(s.statement, 0), UINT32_MAX);
-            const struct database_cell_entry cell = {database_column_text(s.statement, 1),
-                                                     database_column_text(s.statement, 2),
-                                                     database_column_text(s.statement, 3), runs};
+            struct database_cell_entry cell = {.job = database_column_text(s.statement, 1),
+                                               .failure = database_column_text(s.statement, 2),
+                                               .options = database_column_text(s.statement, 3),
+                                               .runs = runs};
 
-            if (runs != NULL) {
+            if (runs != NULL && database_cell_read_faults(&database, runs, &cell.faults)) {
                 (void)put(store, &cell, path);
             }
+            run_fault_counts_release(&cell.faults);
             free(runs);
         }
         (void)database_statement_release(&s);
@@ -166,7 +172,8 @@ static bool write_cells(struct database_cell_store *store, struct database *data
 
         if (cell->is_used && strcmp(cell->path, database->path) != 0) {
             database_cell_write(database, &(struct database_cell_entry){cell->job, cell->failure,
-                                                                        cell->options, cell->runs});
+                                                                        cell->options, cell->runs,
+                                                                        cell->faults});
         }
     }
     database_script(database, "COMMIT");

@@ -26,9 +26,10 @@ struct database_cell_store { // zeroed, it is empty and saves nothing
 void database_cell_store_read(struct database_cell_store *store, const char *path);
 // Whether a file is missing or empty, or a database of this version without a sweep of this name.
 bool database_cell_store_fits(const char *path, const char *sweep);
-// Returns a copy of the first n runs of a cell, to be freed; NULL if it has fewer.
+// Returns a copy of the first n runs of a cell, to be freed; NULL if it has fewer. If it has
+// them, `faults` gets a copy of its counts, to be released.
 struct database_runs *database_cell_store_find(struct database_cell_store *store, int64_t id,
-                                               uint32_t n);
+                                               uint32_t n, struct run_fault_counts *faults);
 // Keeps a copy of a cell, unless it has as many of its runs.
 void database_cell_store_add(struct database_cell_store *store,
                              const struct database_cell_entry *cell);

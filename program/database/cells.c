@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "database/cells.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "database/identity.h"
@@ -33,18 +34,24 @@ enum {
 
 void database_cells_schema(struct util_text *sql)
 {
-    util_text_add(
-        sql,
-        "CREATE TABLE cell("
-        "  id INTEGER PRIMARY KEY, job TEXT NOT NULL, options TEXT NOT NULL,"
-        "  failure TEXT NOT NULL, runs INTEGER NOT NULL, source_digest TEXT NOT NULL) STRICT;\n"
-        "CREATE TABLE cell_run("
-        "  cell_id INTEGER NOT NULL, replication INTEGER NOT NULL, seed INTEGER NOT NULL,"
-        "  position INTEGER NOT NULL, outcome TEXT NOT NULL, cause TEXT,"
-        "  is_cut_early INTEGER NOT NULL, wrong_output INTEGER NOT NULL,"
-        "  lacks_rows INTEGER NOT NULL, is_hit INTEGER NOT NULL,"
-        "  has_failover INTEGER NOT NULL, misses_expect INTEGER NOT NULL,"
-        "  damaged INTEGER NOT NULL, busy_ns INTEGER NOT NULL");
+    util_text_add(sql,
+                  "CREATE TABLE cell("
+                  "  id INTEGER PRIMARY KEY, job TEXT NOT NULL, options TEXT NOT NULL,"
+                  "  failure TEXT NOT NULL, runs INTEGER NOT NULL, source_digest TEXT NOT NULL,"
+                  "  faults INTEGER NOT NULL) STRICT;\n"
+                  "CREATE TABLE cell_fault("
+                  "  cell_id INTEGER NOT NULL, n INTEGER NOT NULL, name TEXT NOT NULL,"
+                  "  is_storage INTEGER NOT NULL, has_random_start INTEGER NOT NULL,"
+                  "  not_injected INTEGER NOT NULL, without_operation INTEGER NOT NULL,"
+                  "  injections INTEGER NOT NULL, skipped_times INTEGER NOT NULL,"
+                  "  PRIMARY KEY(cell_id, n)) STRICT, WITHOUT ROWID;\n"
+                  "CREATE TABLE cell_run("
+                  "  cell_id INTEGER NOT NULL, replication INTEGER NOT NULL, seed INTEGER NOT NULL,"
+                  "  position INTEGER NOT NULL, outcome TEXT NOT NULL, cause TEXT,"
+                  "  is_cut_early INTEGER NOT NULL, wrong_output INTEGER NOT NULL,"
+                  "  lacks_rows INTEGER NOT NULL, is_hit INTEGER NOT NULL,"
+                  "  has_failover INTEGER NOT NULL, misses_expect INTEGER NOT NULL,"
+                  "  damaged INTEGER NOT NULL, busy_ns INTEGER NOT NULL");
     for (enum run_cost cost = 0; cost < RUN_COST_COUNT; cost++) {
         util_text_format(sql, ", %s INTEGER", run_cost_name(cost));
     }
@@ -115,10 +122,19 @@ void database_cell_write(struct database *database, const struct database_cell_e
     struct util_text sql = {0};
 
     DATABASE_QUERY(database,
-                   "INSERT INTO cell VALUES(?, ?, ?, ?, ?, ?)"
+                   "INSERT INTO cell VALUES(?, ?, ?, ?, ?, ?, ?)"
                    " ON CONFLICT DO UPDATE SET runs = max(runs, excluded.runs)",
                    cell->runs->cell, cell->job, cell->options, cell->failure, cell->runs->n,
-                   database_source_digest());
+                   database_source_digest(), cell->faults.n);
+    for (uint32_t i = 0; i < cell->faults.n; i++) {
+        const struct run_fault_count *fault = &cell->faults.list[i];
+
+        DATABASE_QUERY(database,
+                       "INSERT OR REPLACE INTO cell_fault VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                       cell->runs->cell, i, fault->name, fault->is_storage, fault->has_random_start,
+                       fault->idle[RUN_NOT_INJECTED], fault->idle[RUN_NO_OPERATION],
+                       fault->injections, fault->skipped);
+    }
     util_text_add(&sql, "INSERT OR REPLACE INTO cell_run VALUES(?");
     util_text_repeat(&sql, ", ?", SPARED);
     util_text_add(&sql, ")");
@@ -215,4 +231,46 @@ struct database_runs *database_cell_read(struct database *database, int64_t id, 
         return NULL;
     }
     return runs;
+}
+
+static struct run_fault_count read_fault(sqlite3_stmt *row, uint32_t n_runs)
+{
+    struct run_fault_count fault = {
+        .is_storage = sqlite3_column_int(row, 1) != 0,
+        .has_random_start = sqlite3_column_int(row, 2) != 0,
+        .runs = n_runs,
+        .idle = {[RUN_NOT_INJECTED] = (uint32_t)sqlite3_column_int(row, 3),
+                 [RUN_NO_OPERATION] = (uint32_t)sqlite3_column_int(row, 4)},
+        .injections = (uint64_t)sqlite3_column_int64(row, 5),
+        .skipped = (uint64_t)sqlite3_column_int64(row, 6)};
+
+    (void)snprintf(fault.name, sizeof(fault.name), "%s", database_column_text(row, 0));
+    return fault;
+}
+
+bool database_cell_read_faults(struct database *database, const struct database_runs *runs,
+                               struct run_fault_counts *faults)
+{
+    const int64_t n = DATABASE_QUERY(database, "SELECT faults FROM cell WHERE id = ?", runs->cell);
+
+    *faults = (struct run_fault_counts){0};
+    if (n <= 0 || n > MODEL_FAULTS_MAX) {
+        return n == 0;
+    }
+    struct database_statement s = DATABASE_PREPARE(
+        database,
+        "SELECT name, is_storage, has_random_start, not_injected, without_operation, injections,"
+        " skipped_times FROM cell_fault WHERE cell_id = ?1 AND not_injected BETWEEN 0 AND ?2"
+        " AND without_operation BETWEEN 0 AND ?2 ORDER BY n LIMIT ?3",
+        runs->cell, runs->n, n);
+
+    faults->list = util_calloc((size_t)n, sizeof(*faults->list));
+    while (database_statement_row(&s)) {
+        faults->list[faults->n++] = read_fault(s.statement, (uint32_t)runs->n);
+    }
+    (void)database_statement_release(&s);
+    for (uint64_t i = 0; i < runs->n; i++) {
+        run_fault_counts_add_start(faults, runs->runs[i].is_hit, runs->runs[i].is_weighted);
+    }
+    return faults->n == n;
 }

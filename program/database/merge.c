@@ -50,6 +50,7 @@ static const char *const copy_advice[] = {
     " ON CONFLICT DO UPDATE SET content = max(content, excluded.content)",
     "INSERT INTO main.cell SELECT * FROM source.cell WHERE true"
     " ON CONFLICT DO UPDATE SET runs = max(runs, excluded.runs)",
+    "INSERT OR IGNORE INTO main.cell_fault SELECT * FROM source.cell_fault",
     "INSERT OR IGNORE INTO main.cell_run SELECT * FROM source.cell_run"};
 
 static const char *const copy_earlier_findings[] = {

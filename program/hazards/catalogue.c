@@ -16,28 +16,45 @@
 
 // --- entries -------------------------------------------------------------------------------------
 
-const struct hazard *hazard_at(uint32_t index)
+static const struct hazard *const *const subjects[] = {
+    hazards_of_files,     hazards_of_availability, hazards_of_applications,
+    hazards_of_output,    hazards_of_missing_rows, hazards_of_features,
+    hazards_of_shutdown,  hazards_of_partitions,   hazards_of_workers,
+    hazards_of_event_log, hazards_of_recovery,     hazards_of_sources,
+    hazards_of_resources, hazards_of_restarts,     hazards_of_failed_recovery};
+
+struct cursor { // starts zeroed
+    size_t subject, entry;
+};
+
+// Returns NULL after the last entry.
+static const struct hazard *next_hazard(struct cursor *at)
 {
-    static const struct hazard *const *const subjects[] = {
-        hazards_of_files,     hazards_of_availability, hazards_of_applications,
-        hazards_of_output,    hazards_of_missing_rows, hazards_of_features,
-        hazards_of_shutdown,  hazards_of_partitions,   hazards_of_workers,
-        hazards_of_event_log, hazards_of_recovery,     hazards_of_sources,
-        hazards_of_resources, hazards_of_restarts,     hazards_of_failed_recovery};
-    for (size_t i = 0; i < sizeof(subjects) / sizeof(subjects[0]); i++) {
-        for (const struct hazard *const *entry = subjects[i]; *entry != NULL; entry++) {
-            if (index-- == 0) {
-                return *entry;
-            }
+    while (at->subject < sizeof(subjects) / sizeof(subjects[0])) {
+        if (subjects[at->subject][at->entry] != NULL) {
+            return subjects[at->subject][at->entry++];
         }
+        *at = (struct cursor){.subject = at->subject + 1};
     }
     return NULL;
+}
+
+const struct hazard *hazard_at(uint32_t index)
+{
+    struct cursor at = {0};
+    const struct hazard *hazard = next_hazard(&at);
+
+    while (hazard != NULL && index-- > 0) {
+        hazard = next_hazard(&at);
+    }
+    return hazard;
 }
 
 uint32_t hazard_count(void)
 {
     uint32_t n = 0;
-    while (hazard_at(n) != NULL) {
+
+    for (struct cursor at = {0}; next_hazard(&at) != NULL;) {
         n++;
     }
     return n;
@@ -45,12 +62,13 @@ uint32_t hazard_count(void)
 
 const struct hazard *hazard_find(const char *name)
 {
-    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
-        if (scenario_choice_index(hazard_at(i)->name, name, true) == 0) {
-            return hazard_at(i);
-        }
+    struct cursor at = {0};
+    const struct hazard *hazard = next_hazard(&at);
+
+    while (hazard != NULL && scenario_choice_index(hazard->name, name, true) != 0) {
+        hazard = next_hazard(&at);
     }
-    return NULL;
+    return hazard;
 }
 
 bool hazard_numbers_include(const char *numbers, const char *number)
@@ -434,8 +452,9 @@ static bool is_more_severe(const void *a, const void *b, const void *context)
 void hazard_lint(const struct hazard_context *context, struct hazard_report *report)
 {
     memset(report, 0, sizeof(*report));
-    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
-        const struct hazard *hazard = hazard_at(i);
+    struct cursor at = {0};
+    for (const struct hazard *hazard = next_hazard(&at); hazard != NULL;
+         hazard = next_hazard(&at)) {
         bool is_rule = hazard->applies != NULL || hazard->applies_to != NULL;
         if (is_rule && !hazard->is_advice_only) {
             lint_rule(context, hazard, report);

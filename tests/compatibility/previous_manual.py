@@ -19,7 +19,7 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
-sys.path.insert(0, str(HERE.parent))
+sys.path.insert(0, str(HERE.parent / 'checks'))
 
 from docs.commands import BLOCK, SAVED_FILE, START_EMPTY, Shell, is_skipped, steps  # noqa: E402
 

@@ -237,6 +237,11 @@ class Stored(unittest.TestCase):
         for label, verdict, reason in stored:
             self.assertEqual(shown[label], (verdict, reason))
 
+    def test_an_objective_gives_no_options_of_an_earlier_rule(self):
+        answer = json.loads(self.expect((0, 1), 'recommend', 'tuned.db', '--minimize', 'bytes',
+                                        '--format', 'json'))
+        self.assertEqual(answer['lines'], [])
+
     def test_credentials_of_a_sweep_reach_no_output(self):
         self.expect(0, 'merge', 'merged.db', 'conditions.db')
         self.assertNotIn(b'NOTREAL', (self.work / 'merged.db').read_bytes())
@@ -275,7 +280,8 @@ class Stored(unittest.TestCase):
 
 
 # Tests of what only later releases stored, with the sample that each needs.
-NEEDS = {'test_a_default_sweep_shows_its_choice_and_how_to_repeat_it': 'tuned.db.xz',
+NEEDS = {'test_an_objective_gives_no_options_of_an_earlier_rule': 'tuned.db.xz',
+         'test_a_default_sweep_shows_its_choice_and_how_to_repeat_it': 'tuned.db.xz',
          'test_json_has_the_verdicts_of_an_earlier_rule': 'harmful.db.xz',
          'test_credentials_of_a_sweep_reach_no_output': 'conditions.db.xz',
          'test_fleet_tables_accept_new_results': 'fleet.db.gz',

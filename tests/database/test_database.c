@@ -87,7 +87,8 @@ static void the_tables_are_those_of_the_contract(void **state)
         path,
         "SELECT group_concat(name, ' ') FROM (SELECT name FROM sqlite_master"
         " WHERE type = 'table' ORDER BY name)",
-        "axis axis_value axis_with build cell cell_run decision execution failover fault "
+        "axis axis_value axis_with build cell cell_fault cell_run decision execution failover "
+        "fault "
         "finding info lost_work metric plan point point_origin point_role run step summary "
         "sweep sweep_advice");
     assert_answer(path,

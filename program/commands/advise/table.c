@@ -233,8 +233,8 @@ void advice_describe_effects(struct advice *advice)
             .recommended = advise_summarize(job, chosen->cells.of[type]),
             .change = advise_compare(job, current->of[type], chosen->cells.of[type])};
     }
-    for (uint64_t i = 0; own != NULL && own->records != NULL && i < own->jobs[0]->n; i++) {
-        run_fault_counts_add(&advice->faults, &own->records[i]);
+    if (own != NULL) {
+        advice->faults = run_fault_counts_copy(&own->faults);
     }
     for (uint32_t i = 0; i < chosen->plan.n_findings; i++) {
         hazard_report_add(&advice->plan, &chosen->plan.findings[i]);

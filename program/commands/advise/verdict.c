@@ -35,7 +35,6 @@ static void judge_runs(const struct advice *advice, const struct scenario *scena
     struct run_tally tallies[SCENARIO_FAILURE_COUNT] = {{0}};
     struct scenario_failure_occasion occasions[SCENARIO_FAILURE_COUNT];
     struct run_tally *own = &tallies[SCENARIO_FAILURE_SCENARIO];
-    struct run_fault_counts faults = {0};
 
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         occasions[type] = scenario_failure_occasion(type);
@@ -45,22 +44,20 @@ static void judge_runs(const struct advice *advice, const struct scenario *scena
         }
     }
     for (uint32_t i = 0; i < runs->n; i++) {
-        records[i] = &cell->records[i];
-        run_tally_add_record(own, records[i], runs->runs[i].seed);
-        run_fault_counts_add(&faults, records[i]);
+        records[i] = cell->records != NULL ? &cell->records[i] : NULL;
+        run_tally_add_own(own, &runs->runs[i], records[i]);
     }
     struct run_bound *bounds = stats_bounds_test(scenario, records, (uint32_t)runs->n);
 
     own->tests_expect = true;
     own->bounds = bounds;
-    run_tally_note_faults(own, &faults);
+    run_tally_note_faults(own, &cell->faults);
     run_judge_scenario(scenario, tallies, SCENARIO_FAILURE_COUNT, judgement);
     if (advice->job.input.accepts_duplicates && judgement->wrong != NULL &&
         judgement->wrong_cause == MODEL_ROOT_SINK_TWICE) {
         explain_missing_comment(judgement);
     }
     judgement->wrong = NULL;
-    run_fault_counts_release(&faults);
     free(bounds);
     free((void *)records);
 }
@@ -69,11 +66,11 @@ void advice_judge(struct advice *advice, struct run_judgement *judgement)
 {
     struct advise_job *job = &advice->job;
     const uint32_t own_runs = advice->runs[SCENARIO_FAILURE_SCENARIO];
-    // Only a written `expect` can fail a run for its findings.
+    // Only a written `expect` has bounds, or can fail a run for its findings.
     const struct advise_variant variant = {
         .plan = &advice->plan,
         .runs = own_runs > 0 ? own_runs : advice->runs[SCENARIO_FAILURE_KILLED],
-        .needs_records = true,
+        .needs_records = job->scenario.expects,
         .checks_invariants = job->scenario.expects};
     const struct advise_cells cells =
         advise_simulate(job, &variant, ADVISE_ONLY(SCENARIO_FAILURE_SCENARIO));

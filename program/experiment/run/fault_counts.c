@@ -11,10 +11,20 @@
 
 #define SENTENCES_MAX 4u
 
+void run_fault_counts_add_start(struct run_fault_counts *counts, bool is_hit, bool is_weighted)
+{
+    for (uint32_t i = 0; i < counts->n; i++) {
+        if (counts->list[i].has_random_start) {
+            counts->hits.runs++;
+            counts->hits.hit += is_hit;
+            counts->hits.is_weighted = is_weighted;
+            return;
+        }
+    }
+}
+
 void run_fault_counts_add(struct run_fault_counts *counts, const struct run_record *record)
 {
-    bool has_random_start = false;
-
     if (counts->list == NULL) {
         counts->n = record->facts.n_faults;
         counts->list = util_calloc((size_t)counts->n + 1, sizeof(*counts->list));
@@ -27,7 +37,6 @@ void run_fault_counts_add(struct run_fault_counts *counts, const struct run_reco
         memcpy(count->name, fault->name, sizeof(count->name));
         count->is_storage = fault->is_storage;
         count->has_random_start = fault->has_random_start;
-        has_random_start = has_random_start || fault->has_random_start;
         count->runs++;
         count->injections += fault->injections;
         count->skipped += fault->skipped;
@@ -35,11 +44,19 @@ void run_fault_counts_add(struct run_fault_counts *counts, const struct run_reco
         count->idle[RUN_NO_OPERATION] +=
             fault->is_storage && fault->injections > 0 && fault->operations == 0;
     }
-    if (has_random_start) {
-        counts->hits.runs++;
-        counts->hits.is_weighted = record->facts.n_spared > 0;
-        counts->hits.hit += record->facts.values[RUN_COLUMN_history_failures].value > 0;
+    run_fault_counts_add_start(counts, record->facts.values[RUN_COLUMN_history_failures].value > 0,
+                               record->facts.n_spared > 0);
+}
+
+struct run_fault_counts run_fault_counts_copy(const struct run_fault_counts *counts)
+{
+    struct run_fault_counts copy = *counts;
+
+    copy.list = counts->n > 0 ? util_calloc(counts->n, sizeof(*copy.list)) : NULL;
+    for (uint32_t i = 0; i < counts->n; i++) {
+        copy.list[i] = counts->list[i];
     }
+    return copy;
 }
 
 bool run_fault_counts_lack_hits(const struct run_fault_counts *counts)

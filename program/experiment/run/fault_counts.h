@@ -28,6 +28,10 @@ struct run_fault_counts {
 
 // Adds a run. All runs must have the same faults. `counts` starts zeroed.
 void run_fault_counts_add(struct run_fault_counts *counts, const struct run_record *record);
+// Counts only the start of a run, if a fault of the list belongs to a history with random starts.
+void run_fault_counts_add_start(struct run_fault_counts *counts, bool is_hit, bool is_weighted);
+// Returns a copy, to be released.
+struct run_fault_counts run_fault_counts_copy(const struct run_fault_counts *counts);
 // Frees the counts and zeroes them.
 void run_fault_counts_release(struct run_fault_counts *counts);
 // Whether the runs say too little, because few met a failure of the history, and no other fault was

@@ -26,6 +26,21 @@ void run_tally_add(struct run_tally *tally, const struct run_observation *run)
     }
 }
 
+void run_tally_add_own(struct run_tally *tally, const struct run_observation *run,
+                       const struct run_record *record)
+{
+    const uint64_t heap_bytes = (uint64_t)run->costs[RUN_COST_HEAP];
+
+    run_tally_add(tally, run);
+    if (run->has_cost[RUN_COST_HEAP] && heap_bytes > tally->heap_bytes) {
+        tally->heap_bytes = heap_bytes;
+    }
+    if (record != NULL) {
+        tally->has_bug |= record->facts.unexplained;
+        tally->lacks_heap_model |= !run_record_has_heap_model(record);
+    }
+}
+
 void run_tally_add_record(struct run_tally *tally, const struct run_record *record, uint64_t seed)
 {
     if (record == NULL) {
@@ -33,14 +48,8 @@ void run_tally_add_record(struct run_tally *tally, const struct run_record *reco
         return;
     }
     const struct run_observation run = run_observe(record, seed);
-    const uint64_t heap_bytes = (uint64_t)run.costs[RUN_COST_HEAP];
 
-    run_tally_add(tally, &run);
-    tally->has_bug |= record->facts.unexplained;
-    tally->lacks_heap_model |= !run_record_has_heap_model(record);
-    if (run.has_cost[RUN_COST_HEAP] && heap_bytes > tally->heap_bytes) {
-        tally->heap_bytes = heap_bytes;
-    }
+    run_tally_add_own(tally, &run, record);
 }
 
 void run_tally_note_faults(struct run_tally *tally, const struct run_fault_counts *faults)

@@ -44,6 +44,10 @@ struct run_tally { // starts zeroed; pointers are borrowed
 
 // Counts a run.
 void run_tally_add(struct run_tally *tally, const struct run_observation *run);
+// Counts a run with the scenario's own faults. Only a written `expect` needs the `record`, which
+// may otherwise be NULL.
+void run_tally_add_own(struct run_tally *tally, const struct run_observation *run,
+                       const struct run_record *record);
 // Counts a recorded run. NULL stands for one without a result.
 void run_tally_add_record(struct run_tally *tally, const struct run_record *record, uint64_t seed);
 // Notes which faults were injected, after all runs have been counted.

@@ -444,7 +444,9 @@ const struct scenario_flink_key *scenario_flink_keys_find(const char *key)
         }
     }
     for (uint32_t i = 0; i < scenario_flink_keys_count(); i++) {
-        if (rows[i].old != NULL && scenario_choice_index(rows[i].old, key, false) >= 0) {
+        // Searching the whole list is much faster than splitting it.
+        if (rows[i].old != NULL && strstr(rows[i].old, key) != NULL &&
+            scenario_choice_index(rows[i].old, key, false) >= 0) {
             return &rows[i];
         }
     }

@@ -82,6 +82,14 @@ class Decide(Case):
         wording.check('Decide names the question, and the failures that end the job today',
                       wording.sentence(screen, 'Decide whether', 'Today,'))
 
+    def test_a_sweep_recommends_neither_choice(self):
+        self.start('kafka', {})
+        screen = self.screen('sweep', 'job.yaml', '--vary=min-pause=10s', '--runs=8', '--exit-zero')
+        self.assertIn('Decide whether', screen)
+        self.assertNotIn('recommended', screen)
+        self.assertEqual(self.user.sql('job.db', 'SELECT DISTINCT status, is_recommended'
+                                                 ' FROM v_setting'), [('none', 0)])
+
     def test_accepted_duplicates_pass_ci(self):
         for sink in 'kafka', 'filesystem':
             with self.subTest(sink):

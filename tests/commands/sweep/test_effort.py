@@ -21,7 +21,10 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[3] / 'bench'))
 from scale import SCENARIO  # noqa: E402 - found through the line above
 
 VARY = 'job.yaml', '--vary=min-pause=10s', '--runs=10'
-JUDGED = 40  # the runs with the scenario's own faults, whose records give the verdict
+RARE = '''faults:
+  - {name: first, at: 30%, kill: jobmanager}
+  - {name: rare, at: {uniform: {from: 1 s, to: 1 h}}, kill: jobmanager}
+'''
 # With a tiny cache, the changed pages reach the file before the commit.
 INTERRUPT_COMMIT = '''import os, sqlite3
 connection = sqlite3.connect('job.db')
@@ -70,25 +73,44 @@ class Stored(Counted):
         super().setUp()
         self.user.write('flink.yaml', FIXED.replace('env.java.opts.jobmanager: -Xrs', ''))
 
-    def test_a_repeated_sweep_simulates_only_what_it_judges(self):
+    def test_a_repeated_sweep_simulates_nothing(self):
         self.assertGreater(self.count(*VARY), 500)
         first = self.content('job.db')
         self.assertTrue(first[1]['choices'])
-        self.assertEqual(self.count(*VARY), JUDGED)
+        self.assertEqual(self.count(*VARY), 0)
         self.assertEqual(self.content('job.db'), first)
         self.assertEqual(self.databases(), ['job.db'])
+
+    def test_a_repeated_sweep_simulates_the_runs_that_expect_needs(self):
+        self.user.write('job.yaml', JOB + 'expect: {duration: {statistic: mean, at-most: 1 s}}\n')
+        self.count(*VARY)
+        first = self.content('job.db')
+        self.assertEqual(first[1]['result']['verdict'], 'fail')
+        self.assertEqual(self.count(*VARY), 40)
+        self.assertEqual(self.content('job.db'), first)
+
+    def test_a_repeated_sweep_still_says_that_a_fault_is_rare(self):
+        self.user.write('rare.yaml', 'version: 1\nname: rare\nbase: job.yaml\n' + RARE)
+        words = 'sweep', 'rare.yaml', *VARY[1:], '--exit-zero'
+        first = self.user.run(*words).stdout
+        self.assertRegex(first, r"'rare' was injected in \d of 40 runs")
+        self.assertEqual(self.count(*words[1:-1]), 0)
+        self.assertEqual(self.user.run(*words).stdout, first)
+        for damage in 'DELETE FROM cell_fault WHERE n', 'UPDATE cell_fault SET not_injected = 99':
+            self.user.sql('rare.db', damage)
+            self.assertEqual(self.user.run(*words).stdout, first)
 
     def test_a_kill_within_a_commit_loses_no_cell(self):
         self.count(*VARY)
         subprocess.run([sys.executable, '-c', INTERRUPT_COMMIT], cwd=self.user.folder, check=True)
         self.assertTrue((self.user.folder / 'job.db-journal').exists())
-        self.assertEqual(self.count(*VARY), JUDGED)
+        self.assertEqual(self.count(*VARY), 0)
 
     def test_an_extension_makes_only_its_own_runs(self):
         self.count(*VARY)
         # Each of the 10 new runs has a fault-free one, and one may be repeated as a check.
         self.assertIn(self.count('job.yaml', '--vary=min-pause=10s,10min', '--runs=10'),
-                      range(JUDGED + 20, JUDGED + 30))
+                      range(20, 30))
 
     def test_another_job_gets_no_stored_result(self):
         self.count(*VARY)
@@ -110,9 +132,9 @@ class Stored(Counted):
                        "UPDATE cell_run SET outcome = 'x' WHERE replication = 0",
                        'DELETE FROM cell'):
             self.user.sql('job.db', damage)
-            self.assertGreater(self.count(*VARY), JUDGED)
+            self.assertGreater(self.count(*VARY), 0)
             self.assertEqual(self.content('job.db'), first)
-        self.assertEqual(self.count(*VARY), JUDGED)
+        self.assertEqual(self.count(*VARY), 0)
 
     def test_a_database_with_only_the_choice_is_resumed(self):
         """That is what a kill during the choice leaves."""

@@ -2,6 +2,7 @@
 #include "commands/advise/cells/cell.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -78,11 +79,28 @@ static void keep_records(struct experiment_table *table, uint32_t index, struct 
     }
 }
 
+static void count_faults(const struct experiment_table *table, uint32_t index,
+                         struct run_fault_counts *faults)
+{
+    const struct experiment_run *runs = &table->runs[(uint64_t)index * table->n_seeds];
+
+    for (uint32_t i = 0; i < table->n_seeds; i++) {
+        if (runs[i].ended) {
+            run_fault_counts_add(faults, &runs[i].record);
+        }
+    }
+}
+
 static int64_t find_cell_id(const struct experiment_table *table, uint32_t index,
                             const struct advise_cell *cell)
 {
-    return database_cell_id(table->cases[index].scenario.canonical,
-                            table->invariants_on ? "checked" : "", advise_cell_failure(cell));
+    char variant[32];
+
+    // The counts of the faults are valid only for this number of runs.
+    (void)snprintf(variant, sizeof(variant), "%s %" PRIu32, table->invariants_on ? "checked" : "",
+                   cell->type == SCENARIO_FAILURE_SCENARIO ? table->n_seeds : 0);
+    return database_cell_id(table->cases[index].scenario.canonical, variant,
+                            advise_cell_failure(cell));
 }
 
 // The cases of a table share most of their work, so either all of them are restored or none.
@@ -93,7 +111,7 @@ static bool restore_runs(struct advise_job *job, const struct experiment_table *
 
     for (uint32_t i = 0; is_complete && i < table->n_cases; i++) {
         cells[i]->jobs[0] = database_cell_store_find(
-            job->input.stored, find_cell_id(table, i, cells[i]), table->n_seeds);
+            job->input.stored, find_cell_id(table, i, cells[i]), table->n_seeds, &cells[i]->faults);
         is_complete = cells[i]->jobs[0] != NULL;
     }
     return is_complete;
@@ -114,15 +132,18 @@ static void make_runs(struct advise_job *job, const struct advise_variant *varia
         cell->jobs[0] = runs;
         runs->cell = find_cell_id(table, i, cell);
         runs->n = experiment_observe(table, i, runs->runs);
-        if (job->input.stored != NULL && runs->n == table->n_seeds) {
-            database_cell_store_add(job->input.stored,
-                                    &(struct database_cell_entry){job->scenario.name,
-                                                                  advise_cell_failure(cell),
-                                                                  cell->options, runs});
+        run_fault_counts_release(&cell->faults);
+        if (cell->type == SCENARIO_FAILURE_SCENARIO) {
+            count_faults(table, i, &cell->faults);
         }
-        // The advice reads the lost work of crashes, and the injections of the job's own faults.
-        if (variant->needs_records || cell->type == SCENARIO_FAILURE_KILLED ||
-            cell->type == SCENARIO_FAILURE_SCENARIO) {
+        if (job->input.stored != NULL && runs->n == table->n_seeds) {
+            database_cell_store_add(
+                job->input.stored,
+                &(struct database_cell_entry){job->scenario.name, advise_cell_failure(cell),
+                                              cell->options, runs, cell->faults});
+        }
+        // The advice reads the lost work of crashes.
+        if (variant->needs_records || cell->type == SCENARIO_FAILURE_KILLED) {
             keep_records(table, i, cell);
         }
     }
@@ -227,6 +248,7 @@ void advise_cells_release(struct advise_job *job)
             run_record_release(&cell->records[i]);
         }
         free(cell->records);
+        run_fault_counts_release(&cell->faults);
         for (uint32_t i = 0; i < job->fleet.n_jobs; i++) {
             free(cell->jobs[i]);
         }

@@ -23,6 +23,7 @@ struct advise_cell {
     enum scenario_failure_type type;
     struct database_runs **jobs;     // NULL entries: not simulated
     const struct advise_cell *usual; // the variant's earlier cell without a failure, or NULL
+    struct run_fault_counts faults;  // of a single job with its own faults; otherwise empty
     // The record of each run of a single job, or NULL. Simulated crashes always have them.
     struct run_record *records;
     enum recoup_durable_at durable_at; // of its storage; with the records

@@ -151,8 +151,10 @@ static void store_cell(struct fleet_store *store, const struct fleet_job *job,
     SIM_ALWAYS(!reader->failed);
     struct database_runs *runs = memcpy(util_malloc(size), bytes, size); // for its alignment
 
-    database_cell_write(&store->database,
-                        &(struct database_cell_entry){job->name, failure, options, runs});
+    database_cell_write(&store->database, &(struct database_cell_entry){.job = job->name,
+                                                                        .failure = failure,
+                                                                        .options = options,
+                                                                        .runs = runs});
     free(runs);
     free(options);
     free(failure);

@@ -194,7 +194,10 @@ void selection_adopt(struct selection *selection, struct sweep_advice *advice)
     *advice = (struct sweep_advice){0};
     t->status = selection->advice.status;
     t->recommended = GRID_NONE;
-    for (uint32_t i = 0; selection->advice.point != NULL && i < t->grid->n_points; i++) {
+    // While the user must decide, the advice's point is only one of two choices.
+    const bool has_point = selection->advice.point != NULL && t->status != RANKING_NONE;
+
+    for (uint32_t i = 0; has_point && i < t->grid->n_points; i++) {
         if (strcmp(t->grid->points[i].stored_label, selection->advice.point) == 0) {
             t->recommended = i;
         }

@@ -26,8 +26,10 @@ bool selection_has_own_options(const struct selection *selection)
 {
     const struct ranking *t = &selection->rankings[selection->shown];
 
+    // The fixes of an earlier release can be harmful.
     return (selection->objective != NULL || selection->grid->source != NULL) &&
-           t->recommended != GRID_NONE && t->recommended != t->grid->current;
+           !selection->grid->has_earlier_rule && t->recommended != GRID_NONE &&
+           t->recommended != t->grid->current;
 }
 
 // A later value replaces an earlier one.

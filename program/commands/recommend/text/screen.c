@@ -166,7 +166,8 @@ static void add_bad_runs(const struct ranking *t, struct document *document)
     util_text_add(&text, t->best != GRID_NONE ? "In the best configuration, " : "In one configuration, ");
     run_outcomes_explain(outcomes, &text);
     util_text_char(&text, '.');
-    if (cell.wrong > outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT]) {
+    if (outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT] > 0 &&
+        cell.wrong > outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT]) {
         util_text_format(&text,
                          " With the failed runs that left rows, %" PRIu32 " have wrong output.",
                          cell.wrong);
@@ -205,7 +206,7 @@ static void add_varied_answer(const struct selection *selection, struct document
 
     selection_describe_best(selection, &text);
     selection_describe_best_gain(selection, &text);
-    if (t->recommended != t->best && t->recommended != t->grid->current) {
+    if (t->recommended != t->best && t->status == RANKING_CHANGE) {
         util_text_add(&text, " The advice below tries every failure type, and has other "
                              "options than that configuration.");
     } else if (t->recommended != t->best) {
