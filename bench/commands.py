@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The CPU time of each command in two programs, on small and large jobs with and without a sink.
+"""The CPU time of each command, on the examples and on two sizes of job, with and without a sink.
 
-    commands.py PROGRAM PREVIOUS [--subtasks 700 7000] [--only COMMAND]...
+    commands.py PROGRAM [PREVIOUS] [--subtasks 700 7000] [--only COMMAND]...
 
-The programs take turns, with one process. The rows `python` run PROGRAM through this checkout's
-Python module, including the interpreter's start. Prints a Markdown table, and another one for
-the sweeps of two bundled examples.
+Every command runs once, with one process. With PREVIOUS, the programs take turns, and the ratio is
+in parentheses. The lines `python` run PROGRAM through this checkout's Python module, including the
+interpreter's start. Prints two Markdown tables, and each time to standard error as it is measured.
 """
 import argparse
 import os
@@ -38,20 +38,26 @@ ACCEPTED = '# recoup: allow SINK-TWICE until 2099-01-01, bless needs it\n'
 # Later commands read what earlier ones have stored.
 COMMANDS = {
     'lint': 'lint job.yaml',
-    'run': 'run job.yaml',
+    'run': 'run job.yaml --store-out events',
     'run --runs': 'run job.yaml --runs 200 --failure crash -j 1',
     'explain': 'explain job.yaml',
+    'diff': 'diff job.yaml job.yaml --set-b min-pause=1min',
+    'store': 'store verify events',
     'curve': 'curve job.yaml -j 1',
+    'fuzz': 'fuzz job.yaml --runs 20 -o found -j 1',
     'advise': 'advise job.yaml -j 1',
     'sweep': 'sweep job.yaml -j 1 --db job.db',
+    'sweep again': 'sweep job.yaml -j 1 --db job.db',
     'recommend': 'recommend job.db',
     'report': 'report job.db -o job.html',
+    'merge': 'merge merged.db job.db',
     'bless': 'bless accepted.yaml --runs 200 --why First. -j 1',
     'check': 'check accepted.yaml -j 1'}
 CALLS = {'python run': "run('job.yaml')",
          'python advise': "advise('job.yaml', j=1)",
          'python sweep': "sweep('job.yaml', 'python.db', jobs=1)"}
-EXAMPLES = 'orders-grid.yaml', 'daily.yaml'
+EXAMPLES = ('import revenue.json.gz --splits 48', 'postmortem crash', 'explore orders.yaml -j 1',
+            'advise daily.yaml -j 1', 'sweep daily.yaml -j 1', 'sweep orders-grid.yaml -j 1')
 
 
 def measure_cpu_s(command: list[str], folder: pathlib.Path, program: str) -> float:
@@ -67,44 +73,45 @@ def measure_cpu_s(command: list[str], folder: pathlib.Path, program: str) -> flo
     return float(usage.ru_utime + usage.ru_stime)
 
 
-def compare(words: list[str], programs: list[str], folders: list[pathlib.Path]) -> str:
-    new_s, previous_s = (measure_cpu_s([program, *words], folder, program)
-                         for program, folder in zip(programs, folders, strict=True))
-    return f'{new_s:.2f} ({new_s / previous_s:.2f})'
+def measure(command: str, programs: list[str], folders: list[pathlib.Path]) -> str:
+    if command in CALLS:
+        call = [sys.executable, '-c', f'import recoup; recoup.{CALLS[command]}']
+        times_s = [measure_cpu_s(call, folders[0], programs[0])]
+    else:
+        words = COMMANDS.get(command, command).split()
+        times_s = [measure_cpu_s([program, *words], folder, program)
+                   for program, folder in zip(programs, folders, strict=True)]
+    cell = f'{times_s[0]:.3f}' + ''.join(f' ({times_s[0] / each:.2f})' for each in times_s[1:])
+    print(f'{command}: {cell}', file=sys.stderr)
+    return cell
 
 
 def measure_examples(programs: list[str]) -> dict[str, str]:
     with tempfile.TemporaryDirectory() as root:
-        folders = [pathlib.Path(root, side) for side in ('new', 'previous')]
+        folders = [pathlib.Path(root, str(i)) for i in range(len(programs))]
         for program, folder in zip(programs, folders, strict=True):
             subprocess.run([program, 'examples', folder], stdout=subprocess.DEVNULL, check=True)
-        return {name: compare(['sweep', name, '-j', '1'], programs, folders) for name in EXAMPLES}
+        return {command: measure(command, programs, folders) for command in EXAMPLES}
 
 
 def measure_job(text: str, programs: list[str], names: list[str]) -> dict[str, str]:
-    cells = {}
     with tempfile.TemporaryDirectory() as root:
-        folders = [pathlib.Path(root, side) for side in ('new', 'previous')]
+        folders = [pathlib.Path(root, str(i)) for i in range(len(programs))]
         for folder in folders:
             folder.mkdir()
             (folder / 'job.yaml').write_text(text)
             (folder / 'accepted.yaml').write_text(text + ACCEPTED)
-        for name in names:
-            if name in CALLS:
-                call = [sys.executable, '-c', f'import recoup; recoup.{CALLS[name]}']
-                cells[name] = f'{measure_cpu_s(call, folders[0], programs[0]):.2f}'
-            else:
-                cells[name] = compare(COMMANDS[name].split(), programs, folders)
-    return cells
+        return {name: measure(name, programs, folders) for name in names}
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument('programs', nargs=2, metavar='PROGRAM', help='files named recoup')
+    parser.add_argument('program', help='a file named recoup')
+    parser.add_argument('previous', nargs='?', help='the same of another release')
     parser.add_argument('--subtasks', type=int, nargs='+', default=[700, 7000])
     parser.add_argument('--only', action='append', choices=[*COMMANDS, *CALLS])
     arguments = parser.parse_args()
-    programs = [os.path.abspath(path) for path in arguments.programs]
+    programs = [os.path.abspath(path) for path in (arguments.program, arguments.previous) if path]
     names = arguments.only or [*COMMANDS, *CALLS]
     columns = {}
     for subtasks in arguments.subtasks:
@@ -116,10 +123,10 @@ def main() -> None:
     print('|---|' + '--:|' * len(columns))
     for name in names:
         print(f'| `{name}` |', ' | '.join(cells[name] for cells in columns.values()), '|')
-    if 'sweep' in names:
-        print('\n| Example | `sweep` |\n|---|--:|')
-        for name, cell in measure_examples(programs).items():
-            print(f'| `{name}` | {cell} |')
+    if not arguments.only:
+        print('\n| Command on the examples | CPU seconds |\n|---|--:|')
+        for command, cell in measure_examples(programs).items():
+            print(f'| `{command}` | {cell} |')
 
 
 if __name__ == '__main__':
