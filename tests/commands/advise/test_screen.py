@@ -84,7 +84,8 @@ class Decide(Case):
 
     def test_a_sweep_recommends_neither_choice(self):
         self.start('kafka', {})
-        screen = self.screen('sweep', 'job.yaml', '--vary=min-pause=10s', '--runs=8', '--exit-zero')
+        screen = self.user.run('sweep', 'job.yaml', '--vary=min-pause=10s', '--runs=8',
+                               '--exit-zero').stdout
         self.assertIn('Decide whether', screen)
         self.assertNotIn('recommended', screen)
         self.assertEqual(self.user.sql('job.db', 'SELECT DISTINCT status, is_recommended'
