@@ -9,6 +9,7 @@
 #include "commands/advise/default_sweep.h"
 #include "commands/recommend/text/text.h"
 #include "hazards/check.h"
+#include "hazards/keys.h"
 #include "hazards/print.h"
 
 // Returns false if the path is no option that can be pasted.
@@ -71,6 +72,22 @@ void advice_select_tuning(struct advice *advice, uint32_t index)
     memcpy(advice->tuned_values, advice->tunings[index].values, sizeof(advice->tuned_values));
 }
 
+// No run can then show what a setting of the event log risks, so the least I/O would always win.
+static bool tunes_unused_log(const struct advice *advice, const struct advice_tuning *tuning)
+{
+    const struct hazard_context context = advice_context_with_all_fixes(advice);
+    bool has_log_option = false;
+
+    for (uint32_t i = 0; i < tuning->options.n_sets; i += 2) {
+        const char *key = tuning->options.sets[i];
+
+        has_log_option |= strcmp(key, KEY_MIN_PAUSE) == 0 || strcmp(key, KEY_FLUSH_INTERVAL) == 0 ||
+                          strcmp(key, KEY_BUFFER_SIZE) == 0;
+    }
+    return has_log_option &&
+           hazard_ha(&(struct hazard_check){.context = &context}) == MODEL_HA_NONE;
+}
+
 void advice_take_tuning(struct advice *advice, const struct selection *selection)
 {
     const struct ranking *t = &selection->rankings[selection->shown];
@@ -78,9 +95,16 @@ void advice_take_tuning(struct advice *advice, const struct selection *selection
 
     advice->is_tuned = t->best != GRID_NONE && t->gap != RANKING_ONE_MOMENT;
     const uint32_t n = advice->is_tuned ? ranking_rank(t, points, ADVICE_TUNINGS_MAX) : 0;
+    const char *obstacle = NULL;
 
     for (uint32_t i = 0; i < n; i++) {
         if (!read_point(t->grid, points[i], &advice->tunings[i])) {
+            obstacle = "some are not Flink's";
+        } else if (tunes_unused_log(advice, &advice->tunings[i])) {
+            obstacle = "nothing is recovered without high availability";
+            hazard_overrides_release(&advice->tunings[i].options);
+        }
+        if (obstacle != NULL) {
             advice->is_tuned = i > 0;
             break;
         }
@@ -91,7 +115,7 @@ void advice_take_tuning(struct advice *advice, const struct selection *selection
     }
     if (n > 0 && !advice->is_tuned) {
         (void)snprintf(advice->untuned, sizeof(advice->untuned),
-                       "The options omit the best configuration's values, because some are not Flink's.");
+                       "The options omit the best values, because %s.", obstacle);
     }
     advice_select_tuning(advice, 0);
 }

@@ -269,14 +269,19 @@ void run_outcomes_describe(const struct run_outcomes *outcomes, struct util_text
     }
 }
 
-void run_outcomes_explain(const struct run_outcomes *outcomes, struct util_text *text)
+static void describe_left_rows(const struct run_outcomes *outcomes, struct util_text *text)
 {
-    run_outcomes_describe(outcomes, text);
-    run_causes_describe(&outcomes->causes, text);
     if (outcomes->left_rows > 0) {
         util_text_format(text, "; %" PRIu32 " left rows that a resubmission repeats",
                          outcomes->left_rows);
     }
+}
+
+void run_outcomes_explain(const struct run_outcomes *outcomes, struct util_text *text)
+{
+    run_outcomes_describe(outcomes, text);
+    run_causes_describe(&outcomes->causes, text);
+    describe_left_rows(outcomes, text);
 }
 
 void run_outcomes_json(const struct run_outcomes *outcomes, struct util_json *json)
@@ -410,8 +415,10 @@ void run_summary_describe(const struct run_summary *summary, const struct util_s
         run_outcomes_describe_hits(&summary->outcomes, text);
         util_text_add(text, ". ");
     }
-    run_outcomes_explain(&summary->outcomes, text);
+    run_outcomes_describe(&summary->outcomes, text);
+    run_causes_describe(&summary->outcomes.causes, text);
     describe_share_of_all(&summary->outcomes, summary->outcomes.bad_sum, text);
+    describe_left_rows(&summary->outcomes, text);
     if (summary->outcomes.is_weighted && summary->hit_lost_work.n > 0) {
         util_text_add(text, ". Mean per hit: ");
         run_summary_describe_hit(summary, style, text);

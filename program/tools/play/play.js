@@ -535,9 +535,16 @@ function offer() {
                                       'get their options.') ]
                  : [];
   }
+  // A sweep with --vary applies the fixes, but tunes only what it varies.
+  const tuned = data.sliders
+    .filter((slider) => state.isAdvised && slider.key.endsWith('.min-pause') &&
+      slider.advised !== slider.current && (state.moved.get(slider) ?? slider.advised) ===
+      slider.advised)
+    .flatMap((slider) => ['--vary', shell(setOf([slider, slider.advised]))]);
   return [element('p', 'These values are not the advice, and one failure cannot show that they ' +
-    'are safe. This command checks them under all failure types, and prints the options to paste:'),
-  ...copyable([data.sweep, ...varied].join(' '), 'Copy the command')];
+    'are safe. This command compares them with your own, tries the best under all failure ' +
+    'types, and prints the options to paste:'),
+  ...copyable([data.sweep, ...varied, ...tuned].join(' '), 'Copy the command')];
 }
 
 function take() {

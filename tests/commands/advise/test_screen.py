@@ -90,6 +90,17 @@ class Decide(Case):
         self.assertNotIn('recommended', screen)
         self.assertEqual(self.user.sql('job.db', 'SELECT DISTINCT status, is_recommended'
                                                  ' FROM v_setting'), [('none', 0)])
+        self.assertEqual(self.user.sql('job.db', 'SELECT DISTINCT is_recommended FROM v_advice'),
+                         [(0,)])
+        self.assertNotIn('Nothing to change', self.user.run(*ADVISE, '--write').stdout)
+
+    def test_a_log_that_nothing_reads_is_not_tuned(self):
+        self.start('kafka', {'execution.batch.job-recovery.enabled': 'true'})
+        self.append('config.yaml', self.user.json(*ADVISE)['decide']['keep_comments'])
+        self.user.run('sweep', 'job.yaml', '--vary=flush-interval=1min', '--runs=8', '--exit-zero')
+        answer = self.user.json('recommend', 'job.db')
+        self.assertIn('flush-interval=1min', answer['best'])
+        self.assertNotIn('TUNING', {line['rule'] for line in answer['lines']})
 
     def test_accepted_duplicates_pass_ci(self):
         for sink in 'kafka', 'filesystem':
@@ -111,6 +122,7 @@ class Decide(Case):
                 for name, lines in steps:
                     self.append(name, lines)
                 self.assertNotIn('SINK-TWICE', self.user.read('config.yaml'))
+                self.assertRegex(self.screen(*ADVISE), r'delete\sthe\s+comments')
                 self.pass_ci()
                 self.append('config.yaml', 'restart-strategy.type: exponential-delay\n')
                 self.user.run('lint', 'job.yaml', codes=(1,))

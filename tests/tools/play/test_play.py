@@ -408,6 +408,9 @@ class Play(unittest.TestCase):
                          rf'^recoup sweep .*daily.yaml --vary .config.{PAUSE}=\d+ (min|h).$')
         subprocess.run([self.recoup, *shlex.split(command)[1:], '--dry-run'], check=True,
                        capture_output=True, cwd=self.source)
+        self.change(toggle)
+        self.move('job-event.store.write-buffer.flush-interval', '10 s')
+        self.assertIn(f"--vary 'config.{PAUSE}={value}'", self.code()[0])
 
     def test_a_seed_is_exact_or_an_error(self):
         enter = ('const seed = document.querySelector("input[inputmode]"); seed.value = "%s";'

@@ -274,6 +274,20 @@ static void describe_offer(const struct advice *advice, enum advice_row_id id,
     }
 }
 
+// Returns a comment with which the user has chosen to let the job fail, or NULL.
+static const struct config_allowance *find_kept_failure(const struct advice *advice)
+{
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        const struct config_allowance *comment =
+            hazard_find_suppression(&advice->job.context, hazard_at(i));
+
+        if (comment != NULL && strcmp(comment->reason, KEPT_FAILURES_REASON) == 0) {
+            return comment;
+        }
+    }
+    return NULL;
+}
+
 void advice_add_offers(const struct advice *advice, struct document *document)
 {
     struct util_text lead = {0};
@@ -302,7 +316,17 @@ void advice_add_offers(const struct advice *advice, struct document *document)
     if (advice_asks_to_decide(advice) || !hazard_forbids_duplicates(&advice->job.context)) {
         return;
     }
-    if (advice_offers_duplicates(advice)) {
+    const struct config_allowance *kept = find_kept_failure(advice);
+
+    // Those comments would hold back the fixes that accepting duplicates is for.
+    if (kept != NULL) {
+        util_text_add(
+            &lead,
+            "To accept duplicate rows instead, delete the comments that say \"" KEPT_FAILURES_REASON
+            "\" in ");
+        util_shown(&lead, kept->path);
+        util_text_add(&lead, ", and run:");
+    } else if (advice_offers_duplicates(advice)) {
         util_text_add(&lead,
                       "Duplicate rows fail CI. If they do no harm, other options are better.");
         describe_offer(advice, advice->with_duplicates, &lead);

@@ -253,7 +253,7 @@ void advice_print_written(const struct advice *advice, const struct advice_write
         struct util_text text = {0};
         util_page_line(page);
         bool holds = next_in(advice, HELD, &(struct advice_cursor){0}, NULL) != NULL ||
-                     has_unapplied_fix(advice);
+                     has_unapplied_fix(advice) || advice_asks_to_decide(advice);
         util_text_add(&text, holds ? "Nothing is safe to change yet in " : "Nothing to change in ");
         util_shown(&text, advice->job.context.config_path);
         util_text_char(&text, '.');
