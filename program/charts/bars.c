@@ -173,8 +173,9 @@ static void draw(struct bars *b)
     drawing_axis_x(b->drawing, &b->x, top, bottom, b->title);
     draw_rows(b, top, row, 14);
     if (b->n_shown < b->n_all) {
-        (void)snprintf(note, sizeof(note), "%u of %u distinct results: the %u lowest and %u highest",
-                       b->n_shown, b->n_all, b->n_shown / 2, b->n_shown / 2);
+        (void)snprintf(note, sizeof(note),
+                       "%u of %u distinct results: the %u lowest and %u highest", b->n_shown,
+                       b->n_all, b->n_shown / 2, b->n_shown / 2);
         drawing_text(b->drawing, "note", 0, bottom + 54, DRAWING_START, note);
     }
     drawing_end(b->drawing);

@@ -23,7 +23,8 @@ static const struct cli_exit_code exit_codes[] = {
      "A check failed.",
      {("`run`: a run missed an expectation, or had wrong output that no file accepts. With "
        "`--runs`, the worst run counts."),
-      "`sweep`: the recommended configuration, or a run of a plain sweep file, missed an expectation.",
+      "`sweep`: the recommended configuration, or a run of a plain sweep file, missed an "
+      "expectation.",
       "`lint`: a file has an error, or shows that the output can be wrong.",
       "`check`: a scenario failed, or it or its baseline is invalid.",
       "`bless`: a scenario was rejected.",

@@ -28,11 +28,12 @@ static bool is_named(const char *sweep, const char *name, const char *key)
 
 static void list_sweep(struct util_text *list, struct database_statement *s)
 {
-    util_text_format(
-        list, "\n  %s (%s, %" PRId64 " configurations, key %.*s)", database_column_text(s->statement, 2),
-        strcmp(database_column_text(s->statement, 1), "run") == 0 ? "single runs" : "sweep",
-        (int64_t)sqlite3_column_int64(s->statement, 4), KEY_SHOWN,
-        database_column_text(s->statement, 3));
+    util_text_format(list, "\n  %s (%s, %" PRId64 " configurations, key %.*s)",
+                     database_column_text(s->statement, 2),
+                     strcmp(database_column_text(s->statement, 1), "run") == 0 ? "single runs"
+                                                                               : "sweep",
+                     (int64_t)sqlite3_column_int64(s->statement, 4), KEY_SHOWN,
+                     database_column_text(s->statement, 3));
 }
 
 // Counts what there is; `list` gets a line for each candidate.

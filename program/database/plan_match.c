@@ -259,8 +259,8 @@ static void refuse_points(const struct database_plan *plan, struct database *dat
     struct util_text *reason = &database->reason;
 
     util_text_format(reason,
-                     "the database has a sweep '%s' with %" PRId64 " configuration%s that this file "
-                     "no longer has: ",
+                     "the database has a sweep '%s' with %" PRId64
+                     " configuration%s that this file no longer has: ",
                      sweep->name, held->points, held->points == 1 ? "" : "s");
     if (held->seed != sweep->seed) {
         util_text_format(reason, "its seed changed from %" PRIu64 " to %" PRIu64, held->seed,

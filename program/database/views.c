@@ -213,7 +213,7 @@ static void define_settings(struct util_text *sql, const char *columns, const ch
         sql,
         "  UNION ALL SELECT sweep.name%s, a.failure, a.runs, a.failed, a.wrong_output,"
         "    a.lost_slot_hours, a.delay_min, usual.bytes_written, usual.requests, 0, 1, NULL,"
-        "    NULL, NULL, NULL, 'recommended', 'the advice has other options than any configuration', 0,"
+        "    NULL, NULL, NULL, 'recommended', 'the sweep lacks the advised configuration', 0,"
         "    condition_label, usual.bytes_written, usual.requests, NULL, NULL, point_role.status,"
         "    a.weight"
         "  FROM sweep JOIN (" ANSWERS_SQL ") AS answer ON answer.sweep = sweep.name"

@@ -274,7 +274,8 @@ static const struct {
     [CHOICE_RARE_WRONG_OUTPUT] = {"rare-wrong-output", "a few runs finish with wrong output"},
     [CHOICE_COSTS_MORE] = {"costs-more", "another configuration costs over 5% less"},
     [CHOICE_EQUALLY_GOOD] = {"equally-good", "it is no better than the chosen configuration"},
-    [CHOICE_CHOSEN] = {"best", "it is among the safest configurations, and none of them costs 5% less"}};
+    [CHOICE_CHOSEN] = {"best",
+                       "it is among the safest configurations, and none of them costs 5% less"}};
 
 bool choice_rules_out(enum choice_step step)
 {

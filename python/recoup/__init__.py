@@ -160,7 +160,7 @@ def frame(database: File) -> pandas.DataFrame:
 
 
 def settings(database: File) -> pandas.DataFrame:
-    """The view v_setting: one row per configuration, with its values and mean results. Needs pandas.
+    """The view v_setting: the values and mean results of each configuration. Needs pandas.
 
     The database is not changed, and can be from any release.
     """

@@ -37,9 +37,10 @@ static void each_refusal_has_its_reason(void **state)
     assert_true(write_plan(&database, 1, 1));
     assert_i64(database_execute(&database, "UPDATE info SET recoup = '7.8.9'"), 0);
     assert_false(write_plan(&database, 2, 1));
-    assert_text(util_text_string(&database.reason),
-                "the database has a sweep 's' with 1 configuration that this file no longer has: its seed "
-                "changed from 1 to 2");
+    assert_text(
+        util_text_string(&database.reason),
+        "the database has a sweep 's' with 1 configuration that this file no longer has: its seed "
+        "changed from 1 to 2");
     assert_false(write_plan(&database, 1, 2));
     assert_text(util_text_string(&database.reason), "the sweep 's' was started" OTHER_MODEL);
     assert_non_null(strstr(util_text_string(&database.message), "Finish it with"));

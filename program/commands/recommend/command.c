@@ -15,7 +15,8 @@ static const struct cli_option recommend_options[] = {
      "what to minimize: 'lost-work p95', or a weighted sum of means"},
     {"across", "AXIS,...", CLI_TEXT, false,
      "choose one setting for all values of these conditions"},
-    {"where", "EXPR", CLI_TEXT, false, "consider only the configurations that match: 'size == 240'"},
+    {"where", "EXPR", CLI_TEXT, false,
+     "consider only the configurations that match: 'size == 240'"},
     {"sweep", "NAME", CLI_TEXT, false, "sweep to use if the database contains several"},
     {"verbose", NULL, CLI_FLAG, false, "also show reasons, statistics and assumptions"},
     {"format", "text|json", CLI_CHOICE("text|json"), false, "output format (text)"},
@@ -110,11 +111,11 @@ const struct cli_command cli_recommend = {
         "Without --minimize, it prints the sweep's answer and tables again. Settings are compared "
         "within each condition, such as a job size. --across averages over a condition instead, "
         "and requires the bounds in each of its values.\n\n"
-        "--minimize replaces the cost by which the sweep chooses. Among the safest configurations in which "
-        "every bound holds, it takes one within 10% of the lowest cost, and prefers the current "
-        "values. A PRICE adds metrics: 'price + lost-work * 0.05 usd/h + bytes * 0.02 usd/gb'. "
-        "bytes, requests and price are the I/O without a failure. The exit code is 1 if no configuration "
-        "qualifies. The database is only read.\n\n",
+        "--minimize replaces the cost by which the sweep chooses. Among the safest configurations "
+        "in which every bound holds, it takes one within 10% of the lowest cost, and prefers the "
+        "current values. A PRICE adds metrics: 'price + lost-work * 0.05 usd/h + bytes * 0.02 "
+        "usd/gb'. bytes, requests and price are the I/O without a failure. The exit code is 1 if "
+        "no configuration qualifies. The database is only read.\n\n",
     .options = recommend_options,
     .n_options = sizeof(recommend_options) / sizeof(recommend_options[0]),
     .words_min = 1,

@@ -41,7 +41,8 @@ static const struct cli_option sweep_options[] = {
      "number of processes (one per "
      "processor)"},
     {"dry-run", NULL, CLI_FLAG, false, "show configurations, runs, time and disk; store nothing"},
-    {"where", "EXPR", CLI_TEXT, false, "run only the configurations that match: 'min-pause > 30 s'"},
+    {"where", "EXPR", CLI_TEXT, false,
+     "run only the configurations that match: 'min-pause > 30 s'"},
     {"retry", "STATE", CLI_CHOICE("crashed|timeout|differs"), false,
      "retry runs that ended in STATE"},
     {"shard", "I/N", CLI_TEXT, false, "run only the I-th of N parts; recoup merge combines them"},
@@ -126,8 +127,8 @@ static int check_selection(const struct sweep_command *c)
             return CLI_DONE;
         }
     }
-    cli_complain("--where matches none of the %" PRIu32 " configurations; to list them, use --dry-run "
-                 "without --where",
+    cli_complain("--where matches none of the %" PRIu32
+                 " configurations; to list them, use --dry-run without --where",
                  c->sweep.n_points);
     return CLI_USAGE;
 }

@@ -60,10 +60,11 @@ enum grid_status grid_where(struct grid *grid, const char *text, struct scenario
     if (has_runs) {
         grid_select(grid, is_selected);
     } else {
-        util_text_format(&grid->database.message,
-                         "--where matches no configuration of '%s' that has runs; the view v_setting "
-                         "lists the configurations",
-                         grid->name);
+        util_text_format(
+            &grid->database.message,
+            "--where matches no configuration of '%s' that has runs; the view v_setting "
+            "lists the configurations",
+            grid->name);
     }
     free(is_selected);
     return has_runs ? grid_report_error(grid) : GRID_USAGE;

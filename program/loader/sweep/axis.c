@@ -991,11 +991,13 @@ void sweep_read_points(struct sweep_reader *reader, const struct scenario_node *
 {
     struct scenario_loader *loader = &reader->loader;
     if (list->count > SCENARIO_SWEEP_POINTS_MAX) {
-        scenario_error(loader, list->place, "more than %u configurations", SCENARIO_SWEEP_POINTS_MAX);
+        scenario_error(loader, list->place, "more than %u configurations",
+                       SCENARIO_SWEEP_POINTS_MAX);
         return;
     }
     if (reader->n_axes == 0) {
-        scenario_error(loader, list->key_place, "'points' needs axes; list their paths under 'axes'");
+        scenario_error(loader, list->key_place,
+                       "'points' needs axes; list their paths under 'axes'");
         return;
     }
     reader->explicits =

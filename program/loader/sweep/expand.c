@@ -350,8 +350,8 @@ static void add_explicit(struct combinations *c)
         if (c->n_points == before) {
             char why[512];
             (void)sweep_where_explain(reader->where, point->values, why, sizeof(why));
-            scenario_error(&reader->loader, point->map->place, "'where' excludes this configuration: %s",
-                           why);
+            scenario_error(&reader->loader, point->map->place,
+                           "'where' excludes this configuration: %s", why);
         }
     }
 }
@@ -370,8 +370,8 @@ static void take_errors(struct combinations *c, const struct scenario_point *poi
             continue; // most likely the same again, at each point
         }
         if (!own && c->reader->n_axes > 0) {
-            message.text =
-                scenario_print(&loader->memory, "%s (at the configuration %s)", message.text, point->label);
+            message.text = scenario_print(&loader->memory, "%s (at the configuration %s)",
+                                          message.text, point->label);
         }
         scenario_error_take(loader, &message, !own);
     }
@@ -589,9 +589,10 @@ void sweep_expand(struct sweep_reader *reader)
     add_product(&c);
     add_explicit(&c);
     if (c.n_points == 0 && loader->errors_total == 0) {
-        scenario_error(loader, scenario_node_find(reader->root, "where")->place,
-                       "no configuration is left, because this condition is false for all %u combinations",
-                       (unsigned)c.n_excluded);
+        scenario_error(
+            loader, scenario_node_find(reader->root, "where")->place,
+            "no configuration is left, because this condition is false for all %u combinations",
+            (unsigned)c.n_excluded);
     }
     if (loader->errors_total != 0) {
         return;

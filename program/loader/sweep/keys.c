@@ -36,7 +36,7 @@ static const struct sweep_key rows[] = {
     SCALAR(SWEEP_ROOT, "longest-pause", SCENARIO_DURATION, NULL, 1, TIME_MAX, false, "30 s",
            "The length of the failure `pause`. Advised fixes fit the timeouts to it."),
     OTHER(SWEEP_ROOT, "set", SWEEP_SETTINGS, NONE, false,
-          "Changes to the scenario at every configuration: a value for each path or short name."),
+          "Changes to the scenario in every configuration: a value for each path or short name."),
     SCALAR(SWEEP_ROOT, "tune", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
            "Adds the current value to each axis. "
            "Each condition gets its own current settings."),
@@ -46,18 +46,18 @@ static const struct sweep_key rows[] = {
         "and keeps the value that it chose. The flush interval comes last. Other combinations do "
         "not run."),
     OTHER(SWEEP_ROOT, "fixes", SWEEP_FIXES, NONE, false,
-          "`advised` applies the fixes of `recoup advise` at every configuration, and adds the current "
-          "value to each axis. A map lists your own fixes, and needs `tune`. In each condition, "
-          "one extra configuration runs without the fixes."),
+          "`advised` applies the fixes of `recoup advise` to every configuration, and adds the "
+          "current value to each axis. A map lists your own fixes, and needs `tune`. In each "
+          "condition, one extra configuration runs without the fixes."),
     OTHER(SWEEP_ROOT, "sensitivity", SWEEP_LIST, SWEEP_SENSITIVITY, false,
           "With `tune`: further sweeps, which are shown but select nothing. Their runs check no "
           "invariants, and --where skips them."),
     OTHER(SWEEP_ROOT, "axes", SWEEP_LIST, SWEEP_AXIS, false,
-          "The settings and conditions to vary. Every combination is a configuration, and the last axis "
-          "varies fastest."),
+          "The settings and conditions to vary. Every combination is a configuration, and the last "
+          "axis varies fastest."),
     OTHER(SWEEP_ROOT, "points", SWEEP_POINTS, NONE, false,
-          "Additional configurations, each a map from every axis to a value. If no axis has values, only "
-          "these configurations run."),
+          "Additional configurations, each a map from every axis to a value. If no axis has "
+          "values, only these configurations run."),
     OTHER(SWEEP_ROOT, "sobol", SWEEP_MAP, SWEEP_SOBOL, false,
           "A sample over continuous axes, combined with `axes`."),
     OTHER(SWEEP_ROOT, "where", SWEEP_CONDITION, NONE, false,
@@ -66,9 +66,9 @@ static const struct sweep_key rows[] = {
           "Runs per configuration, each with another seed. The default is 1."),
     SCALAR(SWEEP_ROOT, "random-numbers", SCENARIO_CHOICE, "common|independent|stratified", 0, 0,
            false, "common",
-           "common: replication r has the same seed at every configuration. independent: every run has its "
-           "own. stratified: common seeds that spread the time of the first fault evenly, and the "
-           "starts in a history. `history-start: random` makes that the default."),
+           "common: replication r has the same seed in every configuration. independent: every run "
+           "has its own. stratified: common seeds that spread the time of the first fault evenly, "
+           "and the starts in a history. `history-start: random` makes that the default."),
     SCALAR(SWEEP_ROOT, "seed", SCENARIO_COUNT64, NULL, 0, INT64_MAX, false, "1",
            "The seed from which the replications' seeds are derived."),
     OTHER(SWEEP_ROOT, "limits", SWEEP_MAP, SWEEP_LIMITS, false, "Limits of one run."),
@@ -89,7 +89,7 @@ static const struct sweep_key rows[] = {
     OTHER(SWEEP_AXIS, "with", SWEEP_LIST, SWEEP_WITH, false,
           "Other paths that change together with this one."),
     OTHER(SWEEP_AXIS, "with-fixes", SWEEP_LIST, SWEEP_WITH, false,
-          "The same, but not at the extra configuration without the fixes. The axis must list the "
+          "The same, but not in the extra configuration without the fixes. The axis must list the "
           "scenario's value, with and without the fixes."),
 
     SCALAR(SWEEP_WITH, "path", SCENARIO_TEXT, NULL, 0, 0, true, NULL,
@@ -161,7 +161,8 @@ static const struct sweep_key rows[] = {
            "A note below its table."),
     SCALAR(SWEEP_SENSITIVITY, "replications", SCENARIO_COUNT32, NULL, 1,
            SCENARIO_SWEEP_REPLICATIONS_MAX, false, NULL,
-           "The runs of each configuration. The default is that of the file, and --runs overrides both."),
+           "The runs of each configuration. The default is that of the file, and --runs overrides "
+           "both."),
     OTHER(SWEEP_SENSITIVITY, "axes", SWEEP_LIST, SWEEP_AXIS, true,
           "The setting, and optionally a second axis with the faults."),
 };

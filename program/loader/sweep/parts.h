@@ -28,7 +28,7 @@
     X(SWEEP_VALUE, "values[]", "A value with a label")                                             \
     X(SWEEP_SOBOL, "sobol", "A quasi-random sample")                                               \
     X(SWEEP_SAMPLED, "sobol.axes[]", "One axis of the sample")                                     \
-    X(SWEEP_REPLICATIONS, "replications", "Runs per configuration, written as a map")                      \
+    X(SWEEP_REPLICATIONS, "replications", "Runs per configuration, written as a map")              \
     X(SWEEP_UNTIL, "replications.until", "The precision to reach")                                 \
     X(SWEEP_LIMITS, "limits", "Limits of one run")                                                 \
     X(SWEEP_SENSITIVITY, "sensitivity[]", "A sweep of one setting, with the fixes")

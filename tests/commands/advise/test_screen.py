@@ -95,9 +95,11 @@ class Decide(Case):
         self.assertNotIn('Nothing to change', self.user.run(*ADVISE, '--write').stdout)
 
     def test_a_log_that_nothing_reads_is_not_tuned(self):
-        self.start('kafka', {'execution.batch.job-recovery.enabled': 'true'})
+        self.start('kafka', {'execution.batch.job-recovery.enabled': 'true',
+                             'high-availability.storageDir': 'hdfs:///ha'})
         self.append('config.yaml', self.user.json(*ADVISE)['decide']['keep_comments'])
-        self.user.run('sweep', 'job.yaml', '--vary=flush-interval=1min', '--runs=8', '--exit-zero')
+        self.user.run('sweep', 'job.yaml', '--vary=flush-interval=1min', '--runs=8', '--exit-zero',
+                      '--set=job.stages.0.parallelism=100', '--set=cluster.slots=10')
         answer = self.user.json('recommend', 'job.db')
         self.assertIn('flush-interval=1min', answer['best'])
         self.assertNotIn('TUNING', {line['rule'] for line in answer['lines']})

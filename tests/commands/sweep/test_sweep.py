@@ -335,15 +335,15 @@ class Growing(SweepCase):
         self.sweep()
         before = self.hash()
         self.sweep_file(values='100 ms, 1 s')
-        self.sweep(code=2, words=['1 configuration that this file no longer has', 'values were removed',
-                                  'another database or sweep name'])
+        self.sweep(code=2, words=['1 configuration that this file no longer has',
+                                  'values were removed', 'another database or sweep name'])
         self.sweep_file(more='sobol: {points: 2, axes: [{path: storage.append, name: io,'
                         ' from: 1 ms, to: 2 ms}]}')
         self.sweep(code=2, words=['its axes changed from flush-interval to flush-interval, io'])
         self.write('tiny.yaml', SCENARIO.replace('to: 2 s', 'to: 3 s'))
         self.sweep_file()
-        self.sweep(code=2, words=['3 configurations', 'the scenario has changed', 'to: 2 s}}\' before',
-                                  'to: 3 s}}\' now'])
+        self.sweep(code=2, words=['3 configurations', 'the scenario has changed',
+                                  'to: 2 s}}\' before', 'to: 3 s}}\' now'])
         self.write('tiny.yaml', SCENARIO)
         for more, why in (('seed: 5', 'its seed changed from 1 to 5'),
                           ('random-numbers: independent', 'changed from common to independent')):

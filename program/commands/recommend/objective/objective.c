@@ -343,10 +343,11 @@ static void add_effects(const struct recommendation *r, struct document *documen
     }
     document_add(document, DOCUMENT_TABLE, DOCUMENT_VERBOSE, "lrr", &text);
     if (r->too_large) {
-        document_format(document, DOCUMENT_TEXT, DOCUMENT_VERBOSE,
-                        "The influence of the axes is not analysed: %" PRIu32 " configurations with this "
-                        "many values are too many for an analysis of variance.",
-                        r->n_candidates);
+        document_format(
+            document, DOCUMENT_TEXT, DOCUMENT_VERBOSE,
+            "The influence of the axes is not analysed: %" PRIu32
+            " configurations with this many values are too many for an analysis of variance.",
+            r->n_candidates);
     }
 }
 

@@ -40,13 +40,14 @@ static bool check_answerable(struct recommendation *r)
         return false;
     }
     if (r->missing != NULL) {
-        util_text_format(&database->message,
-                         "%s: %s was not computed for the runs of '%s'; %srun the sweep again "
-                         "into another database",
-                         database->path, r->missing->name, r->grid->name,
-                         r->missing->known == MODEL_KNOWN_HEAP_MODEL
-                             ? "select configurations with job recovery and a Flink profile by --where, or "
-                             : "");
+        util_text_format(
+            &database->message,
+            "%s: %s was not computed for the runs of '%s'; %srun the sweep again "
+            "into another database",
+            database->path, r->missing->name, r->grid->name,
+            r->missing->known == MODEL_KNOWN_HEAP_MODEL
+                ? "select configurations with job recovery and a Flink profile by --where, or "
+                : "");
         return false;
     }
     const struct grid_point *answer = &r->grid->points[r->answer];

@@ -163,7 +163,8 @@ static void add_bad_runs(const struct ranking *t, struct document *document)
     if (cell.bad == 0) {
         return;
     }
-    util_text_add(&text, t->best != GRID_NONE ? "In the best configuration, " : "In one configuration, ");
+    util_text_add(&text,
+                  t->best != GRID_NONE ? "In the best configuration, " : "In one configuration, ");
     run_outcomes_explain(outcomes, &text);
     util_text_char(&text, '.');
     if (outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT] > 0 &&

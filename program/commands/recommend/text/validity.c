@@ -59,7 +59,8 @@ void selection_describe_bounds(const struct selection *selection, struct util_te
     }
     if (n_tested > 0) {
         util_text_begin_sentence(text);
-        util_text_format(text, "%" PRIu32 " of %" PRIu32 " configurations miss a bound of `expect`.",
+        util_text_format(text,
+                         "%" PRIu32 " of %" PRIu32 " configurations miss a bound of `expect`.",
                          n_missed, n_points);
     }
     if (n_tested > 0 && selection->has_choice && shown->best != GRID_NONE) {
@@ -68,7 +69,8 @@ void selection_describe_bounds(const struct selection *selection, struct util_te
     for (uint32_t i = 0; untested != NULL && i < untested->n_bounds; i++) {
         if (untested->bounds[i].state == RUN_BOUND_UNTESTED) {
             util_text_begin_sentence(text);
-            util_text_format(text, "At %" PRIu32 " of %" PRIu32 " configurations, ", n_untested, n_points);
+            util_text_format(text, "At %" PRIu32 " of %" PRIu32 " configurations, ", n_untested,
+                             n_points);
             run_bound_describe(&untested->bounds[i], text);
             util_text_char(text, '.');
         }
@@ -124,7 +126,8 @@ static void describe_fault(const struct grid *grid, const struct run_fault_count
         util_text_begin_sentence(text);
         util_text_add(text, n > 0 ? "Over all configurations, " : "");
         run_fault_count_describe(&total, idleness, text);
-        util_text_add(text, n > POINTS_NAMED_MAX ? "; the view v_fault has each configuration." : ".");
+        util_text_add(text,
+                      n > POINTS_NAMED_MAX ? "; the view v_fault has each configuration." : ".");
     }
 }
 

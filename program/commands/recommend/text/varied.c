@@ -106,9 +106,10 @@ void selection_describe_best(const struct selection *selection, struct util_text
         describe_best_of_conditions(selection, text);
         return;
     }
-    util_text_add(text, t->best != grid->fixed     ? "The best configuration has "
-                        : t->best == grid->current ? "The current values are best: "
-                                                   : "With the fixes, the best configuration keeps ");
+    util_text_add(text, t->best != grid->fixed ? "The best configuration has "
+                        : t->best == grid->current
+                            ? "The current values are best: "
+                            : "With the fixes, the best configuration keeps ");
     describe_best_values(t, text);
     if (selection->grid->n_conditions > 1) {
         util_text_add(text, " for ");

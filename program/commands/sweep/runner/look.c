@@ -245,11 +245,11 @@ static void say_replications(const struct scenario_replications *r, struct util_
     } else {
         (void)snprintf(width, sizeof(width), "%" PRId64 " %s", r->half_width, r->metric->unit);
     }
-    util_text_format(text,
-                     "%" PRIu32 " to %" PRIu32 " runs per configuration, until the mean of %s is known "
-                     "to within %s (%g%% confidence)\n",
-                     r->at_least, r->at_most, r->metric->name, width,
-                     (double)r->confidence_nano / 1e7);
+    util_text_format(
+        text,
+        "%" PRIu32 " to %" PRIu32 " runs per configuration, until the mean of %s is known "
+        "to within %s (%g%% confidence)\n",
+        r->at_least, r->at_most, r->metric->name, width, (double)r->confidence_nano / 1e7);
 }
 
 // The factor by which the runs that are planned first can grow.
