@@ -57,7 +57,7 @@ class Tidy(unittest.TestCase):
 
     def test_banned_calls_name_the_replacement(self):
         self.finds('program/database/a.c', LICENCE + 'int x = rand ();\n',
-                   'results/a.c:2: calls rand()',
+                   'program/database/a.c:2: calls rand()',
                    'sim_random')
         self.finds('tests/a.c', LICENCE + 'void f(void)\n{\n    sleep(1);\n}\n', 'calls sleep()')
         self.finds('models/a.c', LICENCE + 'double f(double x)\n{\n    return exp(x);\n}\n',

@@ -84,7 +84,7 @@ def check(recoup, submit, folder, environment):
         log = read(folder, OUT + '.shards/merge.log')
         if run([recoup, 'sweep', '--hash', OUT], folder, environment) != alone:
             raise SystemExit('the merged database differs:\n' + log)
-        if 'Runs: 0 to do, 60 done' not in log or f"recommend '{OUT}'" not in log:
+        if 'Runs: 0 to do, 60 done' not in log or f"sweep.yaml' --db '{OUT}'" not in log:
             raise SystemExit('the log of the merge does not end as it should:\n' + log)
     if 'invocation: 0 new' not in read(folder, OUT + '.shards/2.log'):
         raise SystemExit('shard 2 did its runs again:\n' + read(folder, OUT + '.shards/2.log'))
