@@ -31,7 +31,7 @@ static const struct cli_option advise_options[] = {
     {"slot-price", "PRICE", CLI_TEXT, false, "price of a slot-hour, such as '0.05 usd/h'"},
     {"db", "FILE", CLI_TEXT, false, "with --jobs: SQLite file for the results (DIR.db)"},
     {"runs", "N", CLI_NUMBER(1, EXPERIMENT_RUNS_MAX), false,
-     "at least N runs for each configuration and failure type (40; with a sink, 200)"},
+     "at least N runs for each choice and failure type (40; with a sink, 200)"},
     {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
     {"set", "PATH=VALUE", CLI_TEXT, true, "override a value: cluster.workers=50, min-pause=10s"},
     {"j", "N", CLI_NUMBER(1, EXPERIMENT_WORKERS_MAX), false,

@@ -154,7 +154,8 @@ class Eligibility(Case):
         opening = self.sweep_file(PAUSES).partition('\n\n')[0]
         row = self.settings()[self.result()['best']]
         self.assertGreater(row['failed'], 20)
-        self.assertIn(f'in the best configuration, {row["failed"]} of 40 runs failed', opening)
+        self.assertIn(f'in the best configuration, {row["failed"]} of 40 runs failed',
+                      ' '.join(opening.split()))
         self.assertEqual(self.result()['lines'], [])
 
     def test_an_objection_names_only_the_setting_at_fault(self):
