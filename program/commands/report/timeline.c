@@ -15,6 +15,7 @@
 #include "util/allocate.h"
 
 #define EVENTS_MAX INT64_C(20000000) // of a run that is made again for a drawing: some seconds
+#define TITLE_ROW 14                 // the height of a row of a title
 
 // What an observer of a run gathers.
 struct gathering {
@@ -253,6 +254,36 @@ static void draw_outages(struct drawing *drawing, const struct timeline_lane *la
     }
 }
 
+// A title that is too long for one row gets a row for the name, so that its figures are not cut.
+static void draw_title(struct drawing *drawing, const struct figure_focus *focus,
+                       const struct timeline_lane *lane, double y)
+{
+    const uint32_t columns = (uint32_t)(drawing->width / DRAWING_CHARACTER);
+    char lost[UTIL_UNITS_SIZE];
+    char ends[UTIL_UNITS_SIZE];
+    struct util_text result = {0};
+    struct util_text row = {0};
+
+    util_text_format(&result, "%s lost, %s after %s", util_slot_time(lost, lane->lost_ns),
+                     lane->outcome == MODEL_OUTCOME_FAILED ? "fails"
+                     : lane->outcome == MODEL_OUTCOME_HUNG ? "unfinished"
+                                                           : "ends",
+                     util_duration(ends, lane->makespan_ns));
+    figure_name_point(focus, lane->point, &row);
+    util_text_char(&row, ':');
+    if (row.size + 1 + result.size > columns) {
+        drawing_text_cut(drawing, "", 0, y - TITLE_ROW, DRAWING_START, util_text_string(&row),
+                         columns);
+        util_text_clear(&row);
+    } else {
+        util_text_char(&row, ' ');
+    }
+    util_text_add(&row, util_text_string(&result));
+    drawing_text(drawing, "", 0, y, DRAWING_START, util_text_string(&row));
+    util_text_release(&result);
+    util_text_release(&row);
+}
+
 static void draw_lane(const struct timeline *timeline, const struct figure_focus *focus,
                       uint32_t index, struct drawing *drawing, const struct util_scale *x,
                       double top, double bottom)
@@ -261,25 +292,13 @@ static void draw_lane(const struct timeline *timeline, const struct figure_focus
     struct util_scale y;
     double end = util_scale_place(x, (double)lane->makespan_ns);
     double most = 0;
-    char lost[UTIL_UNITS_SIZE];
-    char ends[UTIL_UNITS_SIZE];
-    struct util_text title;
 
     for (uint32_t i = 0; i < timeline->n_lanes; i++) {
         most = fmax(most, timeline->lanes[i].slots_most);
     }
     util_scale_init(&y, MODEL_QUANTITY_COUNT, 0, most, false, 3);
     util_scale_span(&y, bottom, top);
-    util_text_init(&title);
-    figure_name_point(focus, lane->point, &title);
-    util_text_format(&title, ": %s lost, %s after %s", util_slot_time(lost, lane->lost_ns),
-                     lane->outcome == MODEL_OUTCOME_FAILED ? "fails"
-                     : lane->outcome == MODEL_OUTCOME_HUNG ? "unfinished"
-                                                           : "ends",
-                     util_duration(ends, lane->makespan_ns));
-    drawing_text_cut(drawing, "", 0, top - 26, DRAWING_START, util_text_string(&title),
-                     (uint32_t)(drawing->width / DRAWING_CHARACTER));
-    util_text_release(&title);
+    draw_title(drawing, focus, lane, top - 26);
     drawing_axis_y(drawing, &y, x->from, x->to, "slots in use");
     draw_outages(drawing, lane, x, top, bottom);
     for (uint32_t w = 0; w < TIMELINE_WORK; w++) {

@@ -41,6 +41,9 @@ CHECKS = {
         const box = text.getBoundingClientRect(), limit = svg.getBoundingClientRect();
         return box.width > 0 && (box.left < limit.left - 4 || box.right > limit.right + 4);
     })).map((text) => text.textContent)""",
+    'cut result of a run': """return charts.flatMap((svg) => $("text", svg))
+        .map((text) => text.firstChild?.textContent ?? "")
+        .filter((text) => /\\d slot-|lost,/.test(text) && text.endsWith("\\u2026"))""",
     # A box includes the space above and below the letters.
     'overlapping': """return charts.flatMap((svg) => $("text", svg).flatMap((text, i, all) =>
         all.slice(0, i).filter((other) => {
