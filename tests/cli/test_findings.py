@@ -39,6 +39,13 @@ class Findings(Workspace):
             self.output('lint', 'grid.yaml', *words, codes=(1,))
             self.assertEqual(self.errors.count('error WORKER-TIMER'), 1)
 
+    def test_lint_of_one_sweep_says_that_it_passes(self):
+        self.write('grid.yaml', SWEEP)
+        self.assertIn('its scenario passes lint', self.output('lint', 'grid.yaml'))
+        self.assertEqual(self.output('lint', 'grid.yaml', '--quiet'), '')
+        self.configure({**OPTIONS, TIMER: None})
+        self.assertEqual(self.output('lint', 'grid.yaml', codes=(1,)), '')
+
     def test_lint_of_a_sweep_applies_set_and_fixes(self):
         self.configure({**OPTIONS, TIMER: None})
         for key in 'set', 'failure: crash\ntune: true\nfixes':

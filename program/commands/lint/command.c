@@ -184,7 +184,20 @@ static enum util_verdict lint_conditions(struct cli_lint_files *files,
     return util_verdict_worse(own, best);
 }
 
-static int lint_sweep(struct cli_lint_files *files, const char *path)
+static int print_sweep_summary(const char *path)
+{
+    struct util_text text = {0};
+
+    util_shown(&text, path);
+    util_text_add(&text, " is valid, and its scenario passes lint.\n"
+                         "The varied settings are not tested. For that, use recoup sweep.\n");
+    const int code = cli_output_page(&text);
+
+    util_text_release(&text);
+    return code;
+}
+
+static int lint_sweep(struct cli_lint_files *files, const char *path, bool is_alone)
 {
     struct scenario_sweep sweep;
     int error = scenario_or_exit(scenario_sweep_load(&sweep, path));
@@ -201,6 +214,8 @@ static int lint_sweep(struct cli_lint_files *files, const char *path)
         cli_complain("%s passes, because these findings are for %u of %u conditions; a sweep "
                      "fails only if all conditions fail, or the scenario's own",
                      path, (unsigned)n_failing, (unsigned)sweep.n_conditions);
+    } else if (code == CLI_DONE && is_alone) {
+        code = print_sweep_summary(path);
     }
     scenario_sweep_release(&sweep);
     return code;
@@ -230,6 +245,7 @@ static int lint_others(const struct cli_arguments *arguments, struct cli_lint_fi
     struct cli_overrides overrides;
     int code = cli_overrides_collect(&overrides, arguments);
     uint32_t count = code == CLI_DONE ? files->count : 0;
+    const bool is_alone = !quiet && count == 1 && !files->has_folder;
 
     for (uint32_t i = 0; i < count; i++) {
         const struct cli_lint_file *file = &files->list[i];
@@ -238,10 +254,8 @@ static int lint_others(const struct cli_arguments *arguments, struct cli_lint_fi
             continue;
         }
         if (file->type == CLI_LINT_SWEEP) {
-            code = cli_worse(code, lint_sweep(files, file->path));
+            code = cli_worse(code, lint_sweep(files, file->path, is_alone));
         } else if (!quiet && file->is_named) {
-            bool is_alone = count == 1 && !files->has_folder;
-
             code = cli_worse(
                 code, lint_file(arguments, files, &overrides.scenario, file->path, is_alone));
         } else if (file->type == CLI_LINT_SCENARIO) {
