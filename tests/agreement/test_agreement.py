@@ -220,8 +220,12 @@ class Agreement(unittest.TestCase):
         self.call('sweep', f'{name}.yaml', '--db', f'{name}.db')
         answer = self.json('recommend', f'{name}.db', '--minimize', 'lost-work')
         report = self.json('report', f'{name}.db')
-        if answer['best']:
-            self.assertEqual(report['points'][report['best'] - 1]['axes'], answer['best']['axes'])
+        # Runs without a failure compare nothing, unless an objective says what to compare.
+        self.assertEqual((report['best'], self.json('recommend', f'{name}.db')['best']),
+                         (None, None))
+        named = answer['best'] or answer['nearest']
+        (point,) = (point for point in report['points'] if point['axes'] == named['axes'])
+        self.assertEqual(point['flagged'], named['flagged'])
         return answer
 
     def test_flagged_values_are_not_recommended(self):

@@ -218,28 +218,40 @@ static void json_estimates(const struct grid_point *point, unsigned filter, stru
     util_json_end_object(json);
 }
 
-// The index of a condition's best point in the whole grid; GRID_NONE if it has no runs.
-static uint32_t best_of(const struct grid *grid, uint32_t c)
+// The index of a condition's best point in the whole grid, or GRID_NONE.
+static uint32_t best_of(const struct selection *selection, uint32_t condition)
 {
-    const struct grid_condition *condition = &grid->conditions[c];
+    const uint32_t best = selection->rankings[condition].best;
 
-    return condition->grid->least_lost_work != GRID_NONE
-               ? condition->points[condition->grid->least_lost_work]
-               : GRID_NONE;
+    return best != GRID_NONE ? selection->grid->conditions[condition].points[best] : GRID_NONE;
 }
 
-// Without a setting, a condition has no alternatives, and the points are compared with each other.
-static uint32_t best_beside(const struct selection *selection, uint32_t condition)
+static void json_best(const struct selection *selection, uint32_t condition, struct util_json *json)
 {
-    return selection->has_choice ? best_of(selection->grid, condition)
-                                 : selection->grid->least_lost_work;
+    const uint32_t best = best_of(selection, condition);
+
+    util_json_put_optional(json, "best", best != GRID_NONE, best + INT64_C(1));
+}
+
+// A point of a large sweep may not be checked, and then has no such member.
+static void json_flagged(const struct selection *selection, const struct grid_point *point,
+                         struct util_json *json)
+{
+    const struct grid *part = selection_compared_in(selection, point->condition);
+    const struct grid_point *compared = &part->points[grid_point_index(part, point->id)];
+
+    if (!compared->pending) {
+        const struct hazard *rule = ranking_rejecting_rule(part, compared);
+
+        util_json_put_string(json, "flagged", rule != NULL ? rule->name : NULL);
+    }
 }
 
 static void json_point(const struct selection *selection, uint32_t index, struct util_json *json)
 {
     const struct grid *grid = selection->grid;
     const struct grid_point *point = &grid->points[index];
-    uint32_t best = best_beside(selection, point->condition);
+    uint32_t best = best_of(selection, point->condition);
     struct run_spread difference;
 
     util_json_object(json);
@@ -248,9 +260,7 @@ static void json_point(const struct selection *selection, uint32_t index, struct
     json_axes(grid, point, json);
     util_json_put_string(json, "condition", grid->conditions[point->condition].label);
     util_json_put_u64(json, "runs", point->n_runs);
-    if (!point->pending) {
-        util_json_put_string(json, "flagged", point->flagged != NULL ? point->flagged->name : NULL);
-    }
+    json_flagged(selection, point, json);
     selection_row_json(selection, index, json);
     run_outcomes_json(&point->outcomes, json);
     util_json_put_u64(json, "runs_with_failover", point->n_failover);
@@ -292,15 +302,15 @@ static void json_run(const struct grid *grid, sqlite3_stmt *row, struct util_jso
     util_json_end_object(json);
 }
 
-static void json_conditions(const struct grid *grid, struct util_json *json)
+static void json_conditions(const struct selection *selection, struct util_json *json)
 {
+    const struct grid *grid = selection->grid;
+
     util_json_put_array(json, "conditions");
     for (uint32_t c = 0; c < grid->n_conditions; c++) {
-        uint32_t best = best_of(grid, c);
-
         util_json_object(json);
         util_json_put_string(json, "condition", grid->conditions[c].label);
-        util_json_put_optional(json, "best", best != GRID_NONE, best + INT64_C(1));
+        json_best(selection, c, json);
         util_json_end_object(json);
     }
     util_json_end_array(json);
@@ -314,10 +324,10 @@ static void json_head(const struct selection *selection, struct util_json *json)
     util_json_put_string(json, "sweep", grid->name);
     util_json_put_string(json, "about", grid->about);
     util_json_put_string(json, "recoup", grid->versions);
-    util_json_put_u64(json, "best", best_beside(selection, selection->shown) + UINT64_C(1));
+    json_best(selection, selection->shown, json);
     util_json_put_string(json, "status", ranking_status_name(selection_status(selection)));
     selection_result_json(selection, json);
-    json_conditions(grid, json);
+    json_conditions(selection, json);
     selection_validity_json(grid, json);
     util_json_put_array(json, "points");
     for (uint32_t i = 0; i < grid->n_points; i++) {

@@ -52,11 +52,20 @@ class OneAnswer(Case):
         self.assertEqual(marked, {each['recommended'] for each in result['conditions']} - {None})
         return marked
 
+    def check_export(self, database, result):
+        report = self.user.json('report', database)
+        points = {point['number']: point for point in report['points']}
+        for ours, theirs in zip([report, *report['conditions']], [result, *result['conditions']],
+                                strict=True):
+            self.assertEqual(ours['best'] and points[ours['best']]['point'].replace(' ', ''),
+                             theirs['best'] and theirs['best'].replace(' ', ''))
+
     def read_answer(self, database):
         """Compares the outputs of one database, and returns what must not depend on the route."""
         result = self.user.json('recommend', database)
         screen = self.user.run('recommend', database).stdout
         marked = self.check_sql(database, result)
+        self.check_export(database, result)
         self.assertEqual(len(re.findall(r'(?m)^\S.* recommended  ', screen)), len(marked), screen)
         if result['lines'] and result['recommended'] is not None:
             swept = dict(part.split('=') for part in result['recommended'].split(', '))

@@ -129,6 +129,14 @@ class Eligibility(Case):
         self.assertNotIn('known-issue', verdicts(self.result()).values())
         self.assertIsNotNone(self.result()['best'])
 
+    def test_json_flags_only_the_rejected_value(self):
+        self.user.write('job.yaml', SINK_JOB)
+        self.sweep_file({'min-pause': '0s, 1s, 3min'})
+        report = self.user.json('report', 'study.db')
+        self.assertEqual([point['flagged'] for point in report['points']],
+                         ['ZERO-PAUSE', None, None])
+        self.assertEqual((report['best'], self.result()['best']), (2, 'min-pause=1s'))
+
     def test_the_only_value_without_wrong_output_is_recommended(self):
         self.user.write('job.yaml', SINK_JOB)
         rows, options = self.sweep_both_ways('1s,10s')

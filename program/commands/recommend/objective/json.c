@@ -95,12 +95,13 @@ static void put_point(const struct recommendation *r, const char *key, uint32_t 
         return;
     }
     const struct grid_point *point = &r->grid->points[index];
+    const struct hazard *rule = ranking_rejecting_rule(r->grid, point);
 
     util_json_put_object(json, key);
     util_json_put_string(json, "point", recommend_label(point));
     util_json_put_string(json, "command", point->command[0] != '\0' ? point->command : NULL);
     selection_point_json(r->grid, point, "axes", json);
-    util_json_put_string(json, "flagged", point->flagged != NULL ? point->flagged->name : NULL);
+    util_json_put_string(json, "flagged", rule != NULL ? rule->name : NULL);
     util_json_put_u64(json, "failed_over", recommend_count_failovers(point));
     put_measured(r, goal->statistic.kind == SCENARIO_MEAN ? "mean" : "value", goal->unit,
                  &r->points[index].goal, json);
