@@ -132,7 +132,7 @@ static void complain_kind(const char *path, const char *what, const char *comman
     util_text_release(&word);
 }
 
-// Says so where a file is a configuration of Flink, or a log.
+// Says so where a file is a configuration of Flink, a log or a database.
 static bool is_configuration(const char *path, const char *command)
 {
     struct util_text message = {0};

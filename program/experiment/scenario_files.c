@@ -8,6 +8,7 @@
 #include "util/input/held.h"
 #include "util/input/input.h"
 #include "util/names.h"
+#include "util/output_file.h"
 #include "util/shell.h"
 #include "util/shown.h"
 #include "util/walk.h"
@@ -53,6 +54,13 @@ bool experiment_describe_misplaced(const char *path, const char *command, struct
 
     if (util_input_stat(path, &status) != 0 || !S_ISREG(status.st_mode)) {
         return false;
+    }
+    if (util_output_is(path, UTIL_OUTPUT_DATABASE)) {
+        util_shown(text, path);
+        util_text_add(text, " is a database, not a scenario; use: recoup recommend ");
+        util_shell_file(text, path);
+        util_text_char(text, '\n');
+        return true;
     }
     // What has a job is a scenario with an error.
     bool is_config = config_read(&file, path) == CONFIG_OK && strstr(file.text, "\njob:") == NULL;

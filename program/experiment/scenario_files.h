@@ -26,8 +26,9 @@
 // What a file is, by its top-level keys.
 enum experiment_kind { EXPERIMENT_KIND_OTHER, EXPERIMENT_KIND_SCENARIO, EXPERIMENT_KIND_SWEEP };
 enum experiment_kind experiment_kind_of(const char *path); // OTHER also for what cannot be read
-// If a file that is no scenario is a Flink configuration or a log, appends a line with the command
-// that takes it, and returns true. `command` is the one for a configuration: "lint --config".
+// If a file that is no scenario is a Flink configuration, a log or a database, appends a line with
+// the command that takes it, and returns true. `command` is that for a configuration, such as
+// "lint --config".
 bool experiment_describe_misplaced(const char *path, const char *command, struct util_text *text);
 
 struct experiment_file {

@@ -110,6 +110,8 @@ static void what_was_meant(void **state)
                   "2026-12-18 13:00:00,000 INFO  a.B [] -     -Dheartbeat.timeout=10s\n");
     assert_usage(CALL("advise", path), "a log, not a scenario; use: recoup postmortem ");
     assert_usage(CALL("advise", "--config", path), "this is a log, not a configuration");
+    support_write(support_file(path, "results.db"), "SQLite format 3");
+    assert_usage(CALL("run", path), "a database, not a scenario; use: recoup recommend ");
     assert_usage(CALL("lint", "--config", SUPPORT_SCENARIOS "tiny.yaml"),
                  "a scenario, not a Flink configuration; use: recoup advise ");
 }
