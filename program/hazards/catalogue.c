@@ -560,6 +560,11 @@ bool hazard_plan_sets_again(const struct hazard_report *plan, const struct hazar
     return last != option;
 }
 
+bool hazard_has_placeholder(const struct hazard_option *option)
+{
+    return strstr(option->value, "YOUR-") != NULL;
+}
+
 bool hazard_plan_keeps(const struct hazard_report *plan, const struct hazard_fix *fix)
 {
     for (uint32_t i = 0; i < fix->n_options; i++) {

@@ -756,7 +756,7 @@ void hazard_describe_changes(const struct hazard_context *context, const struct 
     bool has_placeholder = false;
     // Replacements come first, because additions would shift their line numbers.
     for (struct cursor at = {0}; next_option(plan, &at);) {
-        has_placeholder = has_placeholder || strstr(at.option->value, "YOUR-") != NULL;
+        has_placeholder = has_placeholder || hazard_has_placeholder(at.option);
         if (is_replaced_in_place(&at)) {
             print_replacement(&p, &at);
             end_snippet(&p);

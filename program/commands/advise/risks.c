@@ -118,10 +118,15 @@ static void note_added_wrong_output(struct advice *advice)
         if (4 * after->wrong <= 5 * before->wrong) {
             return;
         }
+        // Today's wrong output may come with a failure, which alerts the owner.
+        const bool is_silenced = after->silent + before->wrong > after->wrong + before->silent;
+
         hazard_cost(&noted->fix,
-                    HAZARD_CHECK_LEAD "you can tolerate wrong output in %" PRIu32 " instead of "
+                    HAZARD_CHECK_LEAD "you can tolerate %swrong output in %" PRIu32 " instead of "
                                       "%" PRIu32 " of %" PRIu32 " runs %s.",
-                    after->wrong, before->wrong, after->runs, scenario_failure_occasion(type).text);
+                    is_silenced ? "unnoticed " : "", is_silenced ? after->silent : after->wrong,
+                    is_silenced ? before->silent : before->wrong, after->runs,
+                    scenario_failure_occasion(type).text);
     }
 }
 

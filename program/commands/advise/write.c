@@ -258,7 +258,7 @@ static void check_values(struct advice_write *write, const struct advice *advice
     for (const struct hazard_option *option = advice_next_option(advice, &at); option != NULL;
          option = advice_next_option(advice, &at)) {
         // An option can have a place in each process.
-        if (strstr(option->value, "YOUR-") != NULL &&
+        if (hazard_has_placeholder(option) &&
             strstr(util_text_string(&unknown), option->key) == NULL) {
             util_text_format(&unknown, "%s%s", unknown.size > 0 ? " and " : "", option->key);
         }

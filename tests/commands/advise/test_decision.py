@@ -9,7 +9,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[3]
 sys.path.append(str(ROOT / 'tests' / 'commands' / 'sweep'))
 
 from paste_jobs import draw_job  # noqa: E402 - found through the line above
-from small_jobs import FIXED, FLUSH, PAUSE, UNFIXED, Case, pasted  # noqa: E402
+from small_jobs import FIXED, FLUSH, PAUSE, UNFIXED, Case, pasted, unwrapped  # noqa: E402
 
 BACKOFF = 'restart-strategy.exponential-delay.initial-backoff'
 TOLERATE = 'high-availability.zookeeper.client.tolerate-suspended-connections'
@@ -20,6 +20,17 @@ name: job
 preset: standalone-zookeeper
 master: {standby: true}
 config-file: flink.yaml
+"""
+LATE_COMMIT = """version: 1
+name: job
+config-file: flink.yaml
+cluster: {workers: 4, slots: 3}
+job:
+  stages:
+    - {name: read, parallelism: 24, duration: {lognormal: {median: 2 min, sigma: 0.6}},
+       source: {connector: filesystem, splits: 200}}
+    - {name: agg, parallelism: 40, duration: {uniform: {from: 30 s, to: 90 s}}, inputs: [read]}
+    - {name: commit, parallelism: 40, duration: 1 s, inputs: [agg], sink: filesystem}
 """
 
 
@@ -70,6 +81,14 @@ class Rule(Decision):
         other = rows(advice)['all-fixes']
         self.assertEqual((other['verdict'], other['needs_acceptance']), ('wrong-output', True))
         self.assertIn(RECOVERY, pasted(self.advise('--no-tune', '--accept', 'SINK-TWICE')))
+
+    def test_the_comment_counts_the_duplicates_that_no_failure_reports(self):
+        self.user.write('flink.yaml', 'high-availability.type: zookeeper\n'
+                        'high-availability.storageDir: hdfs:///flink/ha\n'
+                        'high-availability.zookeeper.quorum: zk:2181\n')
+        self.user.write('job.yaml', LATE_COMMIT)
+        screen = unwrapped(self.user.run('advise', 'job.yaml').stdout.replace('#', ''))
+        self.assertRegex(screen, r'tolerate unnoticed wrong output in \d\d instead of 0 of 200')
 
     def test_a_close_call_gets_more_runs(self):
         self.user.write('flink.yaml', 'high-availability.type: NONE\n')

@@ -388,6 +388,9 @@ class Refusals(WriteCase):
         quorum = 'high-availability.zookeeper.quorum'
         self.refused('config.yaml', formats.flat(without(OLD, quorum)),
                      f'placeholder; set {quorum} yourself')
+        self.assertNotIn('--write', self.user.run('advise', '--config', 'config.yaml').stdout)
+        self.put('config.yaml', formats.flat(OLD))
+        self.assertIn('--write', self.user.run('advise', '--config', 'config.yaml').stdout)
 
     def test_standard_input_and_a_pipe(self):
         for name in ('-', '/dev/stdin'):

@@ -143,13 +143,16 @@ static void add_remedies(const struct advice *advice, const struct util_style *s
 static bool can_write(const struct advice *advice)
 {
     struct advice_cursor at = {0};
-    const struct hazard_option *option = advice_next_option(advice, &at);
+    bool has_edit = false;
 
-    while (option != NULL &&
-           !(advice_is_for_file(option) && config_edit_unsupported(option->block) == NULL)) {
-        option = advice_next_option(advice, &at);
+    for (const struct hazard_option *option = advice_next_option(advice, &at); option != NULL;
+         option = advice_next_option(advice, &at)) {
+        if (hazard_has_placeholder(option)) {
+            return false;
+        }
+        has_edit |= advice_is_for_file(option) && config_edit_unsupported(option->block) == NULL;
     }
-    return option != NULL;
+    return has_edit;
 }
 
 void advice_add_next(bool offers_write, struct document *document)
