@@ -256,7 +256,7 @@ static void json_point(const struct selection *selection, uint32_t index, struct
 
     util_json_object(json);
     util_json_put_u64(json, "number", index + UINT64_C(1));
-    util_json_put_string(json, "point", point->label);
+    util_json_put_string(json, "point", point->stored_label);
     json_axes(grid, point, json);
     util_json_put_string(json, "condition", grid->conditions[point->condition].label);
     util_json_put_u64(json, "runs", point->n_runs);

@@ -76,20 +76,43 @@ class Options(Case):
         self.assertIn('min-pause=1 s', command(screen))
         self.assertNotIn(PAUSE, pasted(self.user.json(*command(screen))))
 
-    def across(self):
+    def across(self, *words):
         self.user.write('flink.yaml', UNFIXED)
-        self.sweep('job.yaml', '--vary=min-pause=10s', '--vary=workers=4,6', '--runs=10')
-        result = self.result('--across', 'workers')
-        self.assertEqual(result['status'], 'change')
-        return pasted(result)
+        self.sweep('job.yaml', '--vary=min-pause=10s', '--vary=workers=4,6', '--runs=10', *words)
+        return self.result('--across', 'workers')
 
     def test_across_gives_the_common_setting_with_its_fixes(self):
         self.user.write('job.yaml', JOB)
-        self.assertLessEqual({PAUSE, RESTARTS}, set(self.across()))
+        result = self.across()
+        self.assertEqual(result['status'], 'change')
+        self.assertLessEqual({PAUSE, RESTARTS}, set(pasted(result)))
 
     def test_across_leaves_the_fixes_for_a_sink_to_the_advice(self):
         self.user.write('job.yaml', SINK_JOB)
-        self.assertEqual(set(self.across()), {PAUSE})
+        result = self.across()
+        self.assertEqual((result['status'], result['recommended'], result['lines']),
+                         ('none', None, []))
+        screen = self.screen('--across', 'workers')
+        self.assertNotIn('recommended', screen)
+        self.assertIn('choices', self.user.json(*command(screen)))
+
+    def test_the_next_command_accepts_what_the_sweep_accepted(self):
+        self.user.write('job.yaml', SINK_JOB)
+        self.assertIn(RESTARTS, pasted(self.across('--accept=SINK-TWICE')))
+        words = command(self.screen('--across', 'workers'))
+        self.assertIn('recoup: allow SINK-TWICE', self.user.run(*words).stdout)
+
+    def test_across_without_a_setting_names_the_fixes(self):
+        self.user.write('flink.yaml', UNFIXED)
+        self.sweep('job.yaml', '--vary=workers=4,6', '--runs=10')
+        self.assertEqual(first_paragraph(self.screen('--across', 'workers')),
+                         'The best configuration has the fixes.')
+
+    def test_a_condition_that_an_objective_passes_over_is_not_ruled_out(self):
+        self.sweep_file({'min-pause': '10 s, 3 min', 'workers': '2, 8'}, runs=10)
+        conditions = self.result('--minimize', 'lost-work')['conditions']
+        self.assertCountEqual([(each['status'], each['reason']) for each in conditions],
+                              [('change', None), ('none', None)])
 
 
 if __name__ == '__main__':

@@ -57,8 +57,7 @@ class OneAnswer(Case):
         points = {point['number']: point for point in report['points']}
         for ours, theirs in zip([report, *report['conditions']], [result, *result['conditions']],
                                 strict=True):
-            self.assertEqual(ours['best'] and points[ours['best']]['point'].replace(' ', ''),
-                             theirs['best'] and theirs['best'].replace(' ', ''))
+            self.assertEqual(ours['best'] and points[ours['best']]['point'], theirs['best'])
 
     def read_answer(self, database):
         """Compares the outputs of one database, and returns what must not depend on the route."""

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What keeps a point from being recommended, however little work it loses.
+#include <sqlite3.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -182,4 +183,22 @@ const struct hazard *ranking_rejecting_rule(const struct grid *grid, const struc
         rule = rule_against_change(grid, point, a);
     }
     return rule;
+}
+
+// As in `lint`, only the advice can tell whether a fix adds duplicate rows.
+int ranking_check_fixes(const struct grid *grid, const struct grid_point *point, bool *are_safe)
+{
+    int code = SQLITE_OK;
+
+    *are_safe = true;
+    for (uint32_t m = 0; code == SQLITE_OK && (m == 0 || m < point->n_members); m++) {
+        struct grid_review review;
+
+        code = grid_review_init(&review, grid_unpooled(grid),
+                                point->n_members > 0 ? point->members[m] : point);
+        *are_safe &= review.restored &&
+                     (grid->accepts_duplicates || !hazard_forbids_duplicates(&review.context));
+        grid_review_release(&review);
+    }
+    return code;
 }

@@ -104,5 +104,8 @@ void ranking_flag_current(const struct grid *grid);
 // The rule that rejects a value of the point, or its need for heap; or NULL.
 const struct hazard *ranking_rejecting_rule(const struct grid *grid,
                                             const struct grid_point *point);
+// Finds whether the sweep's fixes can be given for a point without the advice's test of the output.
+// Returns a SQLite code.
+int ranking_check_fixes(const struct grid *grid, const struct grid_point *point, bool *are_safe);
 
 #endif

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/recommend/choice/selection.h"
 
+#include <sqlite3.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -209,9 +210,28 @@ void selection_adopt(struct selection *selection, struct sweep_advice *advice)
     }
 }
 
+// The runs say nothing of a row without its fixes, so it is recommended with them or not at all.
+static int withhold_unsafe_fixes(struct ranking *t)
+{
+    const struct grid *grid = t->grid;
+    bool are_safe = true;
+
+    if (!grid->has_fixes || t->recommended == GRID_NONE || t->recommended == grid->current) {
+        return SQLITE_OK;
+    }
+    const int code = ranking_check_fixes(grid, &grid->points[t->recommended], &are_safe);
+
+    if (!are_safe) {
+        t->recommended = GRID_NONE;
+        t->status = RANKING_NONE;
+    }
+    return code;
+}
+
 int selection_decide(struct selection *selection, const struct grid *grid,
                      const struct selection_objective *objective)
 {
+    int code = SQLITE_OK;
 
     begin(selection, grid);
     selection->objective = objective;
@@ -230,8 +250,10 @@ int selection_decide(struct selection *selection, const struct grid *grid,
 
         sweep_advice_read(&advice, grid);
         selection_adopt(selection, &advice);
+    } else if ((objective != NULL || grid->source != NULL) && !grid->has_earlier_rule) {
+        code = withhold_unsafe_fixes(&selection->rankings[selection->shown]);
     }
-    return grid->queries->code;
+    return code != SQLITE_OK ? code : grid->queries->code;
 }
 
 void selection_release(struct selection *selection)

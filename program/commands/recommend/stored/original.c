@@ -101,7 +101,7 @@ static int load(const struct grid *grid, struct scenario *scenario, bool *has_ch
     return code;
 }
 
-void original_command(const struct grid *grid, const char *name, struct util_text *text)
+static void describe_job(const struct grid *grid, const char *name, struct util_text *text)
 {
     const char *arguments = grid->points[0].job_arguments;
     if (arguments != NULL && arguments[0] != '\0') {
@@ -130,6 +130,12 @@ void original_command(const struct grid *grid, const char *name, struct util_tex
     util_text_release(&command);
     hazard_overrides_release(&path);
     hazard_overrides_release(&sets);
+}
+
+void original_command(const struct grid *grid, const char *name, struct util_text *text)
+{
+    describe_job(grid, name, text);
+    util_text_add(text, grid->accepts_duplicates ? " --accept SINK-TWICE" : "");
 }
 
 // --- the newer database --------------------------------------------------------------------------

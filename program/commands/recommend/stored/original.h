@@ -9,7 +9,8 @@
 // Appends a warning if the files now describe another job or configuration. Files that are missing
 // or invalid give none, because a database is often read elsewhere.
 void original_describe_change(const struct grid *grid, struct util_text *text);
-// Appends the command `recoup NAME` for the job of one condition, with its overrides.
+// Appends the command `recoup NAME` for the job of one condition, with its overrides and with what
+// the sweep accepted.
 void original_command(const struct grid *grid, const char *name, struct util_text *text);
 // Appends the overrides under the sweep's key `fixes`. Returns a SQLite code.
 int original_read_fixes(const struct grid *grid, struct hazard_overrides *fixes);

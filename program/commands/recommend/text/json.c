@@ -70,12 +70,23 @@ static uint32_t find_least_loss(const struct ranking *t)
     return least;
 }
 
+// An objective that selects another condition leaves this one without a best row too.
+static enum ranking_gap find_gap(const struct ranking *t)
+{
+    for (uint32_t i = 0; t->gap == RANKING_ALL_DROPPED && i < t->grid->n_points; i++) {
+        if (t->rows[i].step >= CHOICE_COSTS_MORE) {
+            return RANKING_NO_GAP;
+        }
+    }
+    return t->gap;
+}
+
 static void put_ranking(struct util_json *json, const struct ranking *t, bool has_best)
 {
     const struct grid *grid = t->grid;
 
     util_json_put_string(json, "status", ranking_status_name(t->status));
-    util_json_put_string(json, "reason", ranking_gap_name(t->gap));
+    util_json_put_string(json, "reason", ranking_gap_name(find_gap(t)));
     util_json_put_string(json, "recommended",
                          t->recommended != GRID_NONE ? grid->points[t->recommended].stored_label
                                                      : NULL);

@@ -8,7 +8,7 @@
 
 #include "commands/recommend/stored/original.h"
 #include "commands/recommend/text/text.h"
-#include "database/grid/review.h"
+#include "config/config.h"
 #include "util/allocate.h"
 #include "util/array.h"
 #include "util/shown.h"
@@ -50,33 +50,12 @@ static void put(struct row_options *options, const char *path, const char *text)
     ranking_option_value(key, text, options->list[i].value);
 }
 
-// As in `lint`, only the advice can tell whether a fix adds duplicate rows.
-static int check_fixes(const struct grid *grid, const struct grid_point *point, bool *are_safe)
-{
-    int code = SQLITE_OK;
-
-    *are_safe = true;
-    for (uint32_t m = 0; code == SQLITE_OK && (m == 0 || m < point->n_members); m++) {
-        struct grid_review review;
-
-        code = grid_review_init(&review, grid_unpooled(grid),
-                                point->n_members > 0 ? point->members[m] : point);
-        *are_safe &= review.restored &&
-                     (grid->accepts_duplicates || !hazard_forbids_duplicates(&review.context));
-        grid_review_release(&review);
-    }
-    return code;
-}
-
 // -Xrs is left to the advice too, which tries it under node drains and knows the JVM's options.
-static void put_fixes(struct row_options *options, const struct grid *grid,
-                      const struct grid_point *point)
+static void put_fixes(struct row_options *options, const struct grid *grid)
 {
     struct hazard_overrides fixes = {0};
-    bool are_safe = false;
-    int code = check_fixes(grid, point, &are_safe);
+    const int code = original_read_fixes(grid, &fixes);
 
-    code = code == SQLITE_OK && are_safe ? original_read_fixes(grid, &fixes) : code;
     if (code != SQLITE_OK) {
         util_fatal(sqlite3_errstr(code));
     }
@@ -105,7 +84,7 @@ static struct row_options list_options(const struct selection *selection)
     const struct grid_point *point = &grid->points[t->recommended];
 
     if (grid->has_fixes) {
-        put_fixes(&options, grid, point);
+        put_fixes(&options, grid);
     }
     for (uint32_t a = 0; a < grid->n_axes; a++) {
         const struct grid_setting *setting = &point->settings[a];

@@ -459,7 +459,12 @@ static void add_result(const struct selection *selection, struct document *docum
     } else if (run_judgement_verdict(result) == UTIL_CANNOT_TELL) {
         add_first_line("Cannot tell", &result->doubts, &text);
     } else {
-        util_text_add(&text, selection->advice.screen.n_blocks > 0 ? "The advised options pass."
+        // While the user must decide, nothing is advised.
+        const char *advised = selection_status(selection) == RANKING_NONE
+                                  ? "The current options pass."
+                                  : "The advised options pass.";
+
+        util_text_add(&text, selection->advice.screen.n_blocks > 0 ? advised
                              : selection->rankings[selection->shown].best != GRID_NONE
                                  ? "The best configuration passes."
                                  : "Every configuration passes.");

@@ -97,6 +97,18 @@ static void describe_best_of_conditions(const struct selection *selection, struc
     util_text_char(text, '.');
 }
 
+// A sweep of conditions compares only the job with and without the fixes.
+static bool sets_a_value(const struct ranking *t)
+{
+    struct util_text values = {0};
+
+    describe_best_values(t, &values);
+    const bool has_value = values.size > 0;
+
+    util_text_release(&values);
+    return has_value;
+}
+
 void selection_describe_best(const struct selection *selection, struct util_text *text)
 {
     const struct ranking *t = &selection->rankings[selection->shown];
@@ -104,6 +116,11 @@ void selection_describe_best(const struct selection *selection, struct util_text
 
     if (selection->n_with_runs > 1) {
         describe_best_of_conditions(selection, text);
+        return;
+    }
+    if (!sets_a_value(t)) {
+        util_text_add(text, t->best == grid->current ? "The current options are best."
+                                                     : "The best configuration has the fixes.");
         return;
     }
     util_text_add(text, t->best != grid->fixed ? "The best configuration has "
