@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # The targets have the same dependencies as the folders; see docs/internals/architecture.md.
-cmake_minimum_required(VERSION 3.21)
+cmake_minimum_required(VERSION 4.4)
 project(recoup VERSION 0.15.0 LANGUAGES NONE)
 if(SKBUILD AND NOT SKBUILD_PROJECT_VERSION VERSION_EQUAL PROJECT_VERSION)
     message(FATAL_ERROR "pyproject.toml and CMakeLists.txt must have the same version")
@@ -40,7 +40,8 @@ option(RECOUP_PLAY "Build the browser simulator for recoup play (needs Emscripte
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/cmake)
 include(RecoupRequirements)
 enable_language(C)
-set(CMAKE_C_STANDARD 11)
+recoup_check_compiler()
+set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
@@ -81,7 +82,7 @@ if(NOT RECOUP_LIBRARY_ONLY)
 endif()
 if(RECOUP_TESTS)
     enable_testing()
-    find_package(Python3 REQUIRED COMPONENTS Interpreter)
+    find_package(Python3 3.15 REQUIRED COMPONENTS Interpreter)
     include(RecoupTests)
     add_subdirectory(tests)
     add_subdirectory(tests/checks/lint)

@@ -6,8 +6,6 @@
 
 Needs Chromium with its driver, and the module that scripts/play-module makes. Medians of nine.
 """
-from __future__ import annotations
-
 import argparse
 import json
 import os

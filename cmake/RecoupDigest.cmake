@@ -6,7 +6,7 @@
 # This file is also the script that writes the function. It runs in every build, so that it does not
 # depend on modification times, and leaves OUT untouched if the digest is the same.
 if(CMAKE_SCRIPT_MODE_FILE)
-    cmake_minimum_required(VERSION 3.21)
+    cmake_minimum_required(VERSION 4.4)
     function(root_of name variable)
         if(name MATCHES "^(recovery|sim|models)/")
             set(${variable} "${SOURCE}" PARENT_SCOPE)

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Names all missing system packages at once, with the command that installs them.
+# Names all missing system packages at once, with the command that installs them, and rejects an
+# old compiler.
 
 function(recoup_check_requirements)
     # Pairs of a pkg-config module and its Debian package.
@@ -18,7 +19,7 @@ function(recoup_check_requirements)
     # pip's build sets CC to the compiler that built Python, even if it is not installed.
     get_filename_component(named_compiler "$ENV{CC}" PROGRAM PROGRAM_ARGS arguments)
     if(NOT compiler AND NOT CMAKE_C_COMPILER AND NOT named_compiler)
-        list(APPEND missing build-essential)
+        message(FATAL_ERROR "Recoup needs GCC 16 or Clang 22, but found no C compiler.")
     endif()
     find_package(PkgConfig QUIET)
     if(NOT PKG_CONFIG_FOUND)
@@ -58,6 +59,19 @@ function(recoup_check_requirements)
             "On Debian or Ubuntu, run this command and try again:\n"
             "  sudo apt-get install ${packages}\n"
             "On other systems, install the development packages of the same libraries.")
+    endif()
+endfunction()
+
+# librecoup is compiled by the engine that embeds it, and the simulator's core by Debian's cross
+# compilers and Emscripten. Both therefore build with any compiler that has a mode for C23.
+function(recoup_check_compiler)
+    set(oldest_GNU 16)
+    set(oldest_Clang 22)
+    if(NOT RECOUP_LIBRARY_ONLY AND NOT RECOUP_CORE_ONLY AND
+       CMAKE_C_COMPILER_VERSION VERSION_LESS "${oldest_${CMAKE_C_COMPILER_ID}}")
+        message(FATAL_ERROR "Recoup needs GCC 16 or Clang 22, but ${CMAKE_C_COMPILER} has version "
+            "${CMAKE_C_COMPILER_VERSION}. Put a newer one on the PATH as cc and gcc, and delete "
+            "${CMAKE_BINARY_DIR}.")
     endif()
 endfunction()
 

@@ -3,10 +3,10 @@
 # The example is built twice from the same files: here, by the build of the project, and from
 # outside, with what was installed (find_package; pkg-config does as well, see
 # recovery/docs/embedding.md).
-cmake_minimum_required(VERSION 3.21)
+cmake_minimum_required(VERSION 4.4)
 if(NOT TARGET recoup_host)
     project(recoup_examples LANGUAGES C)
-    set(CMAKE_C_STANDARD 11)
+    set(CMAKE_C_STANDARD 23)
     find_package(recoup 0.1 REQUIRED COMPONENTS host)
 endif()
 add_executable(master master.c)

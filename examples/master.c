@@ -10,7 +10,7 @@
 //
 // Kill it and start it again with the same directory: it goes on where it was.
 // recovery/docs/embedding.md walks through this file.
-#define _POSIX_C_SOURCE 200809L // for -std=c11
+#define _POSIX_C_SOURCE 200809L // for -std=c23
 #include <dirent.h>
 #include <errno.h>
 #include <inttypes.h>

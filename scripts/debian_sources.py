@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sources of Debian packages, from where this machine has its packages; needs no root."""
-from __future__ import annotations
-
 import glob
 import os
 import subprocess

@@ -77,6 +77,34 @@ install_missing() {
     rm -f "$log"
 }
 
+# require_tool COMMAND VERSION: ends with exit code 2 unless the command has at least that version.
+require_tool() {
+    found=$("$1" --version 2>/dev/null | head -n 1 | grep -oE '[0-9]+(\.[0-9]+)+' | tail -n 1) || true
+    if [ "$(printf '%s\n' "$2" "${found:-0}" | sort -V | head -n 1)" != "$2" ]; then
+        say "Recoup needs $1 $2 or later on the PATH, but found ${found:-none}. See docs/install.md."
+        exit 2
+    fi
+}
+
+# install_tools: installs the linters and the tests' Python packages into build/tools, and puts them
+# on the PATH. The copy of a list marks a complete installation.
+install_tools() {
+    tools=$root/build/tools
+    require_tool node 26
+    if ! cmp -s "$root/scripts/requirements.txt" "$tools/requirements.txt" ||
+        ! cmp -s "$root/scripts/package.json" "$tools/package.json" ||
+        ! "$tools/bin/mypy" --version >/dev/null 2>&1; then
+        say "installing scripts/requirements.txt and scripts/package.json into build/tools"
+        python3 -m venv --clear "$tools" &&
+            "$tools/bin/pip" install --quiet --requirement "$root/scripts/requirements.txt" &&
+            cp "$root/scripts/package.json" "$tools" &&
+            npm install --prefix "$tools" --loglevel error --no-audit --no-fund \
+                --no-update-notifier >/dev/null &&
+            cp "$root/scripts/requirements.txt" "$tools" || exit 2
+    fi
+    export PATH="$tools/bin:$tools/node_modules/.bin:$PATH" NODE_PATH="$tools/node_modules"
+}
+
 # progress: copies a build's output, and says every fifth of the way how far it is.
 progress() {
     awk -v fifth=0 '{
@@ -112,6 +140,7 @@ build() {
     shift 2
     directory=$root/build/$name
     log=$root/build/$name.log
+    require_tool cmake 4.4
     mkdir -p "$root/build"
     if [ -f "$directory/CMakeCache.txt" ] &&
         ! grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$root" "$directory/CMakeCache.txt"; then

@@ -12,8 +12,6 @@ A job is a scenario, a recorded job, its URL, or the name of a bundled scenario 
 Each option of a command is a keyword argument, with _ for -. True sets a flag, a list repeats an
 option, and a dict gives its KEY=VALUE pairs. Durations are strings with a unit.
 """
-from __future__ import annotations
-
 import itertools
 import json
 import re
@@ -22,7 +20,7 @@ import tempfile
 from collections.abc import Iterable, Mapping
 from contextlib import closing
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple, Optional
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from recoup._options import File, file_word, option_words
 from recoup._program import (CANNOT_TELL, USAGE, WITH_RESULT, InvalidInput, RecoupError, call,
@@ -39,7 +37,7 @@ class Sweep(NamedTuple):
     """The database of a sweep and, if pandas is installed, a data frame of its runs."""
 
     database: Path
-    frame: Optional[pandas.DataFrame]
+    frame: pandas.DataFrame | None
 
 
 def _result(words: list[str], progress: bool = False) -> dict[str, Any]:
@@ -49,7 +47,7 @@ def _result(words: list[str], progress: bool = False) -> dict[str, Any]:
     return result
 
 
-def advise(job: Optional[File] = None, **options: object) -> dict[str, Any]:
+def advise(job: File | None = None, **options: object) -> dict[str, Any]:
     """Returns the advice for a job, as `recoup advise --format json` prints it.
 
     The options are those of `recoup advise`: config='deployment.yaml', runs=20, no_tune=True,
@@ -61,8 +59,8 @@ def advise(job: Optional[File] = None, **options: object) -> dict[str, Any]:
     return _result(['advise', *words, *option_words(options)], progress=True)
 
 
-def run(scenario: File, *, set: Optional[Mapping[str, object]] = None,
-        faults: Iterable[Mapping[str, object]] = (), seed: Optional[int] = None,
+def run(scenario: File, *, set: Mapping[str, object] | None = None,
+        faults: Iterable[Mapping[str, object]] = (), seed: int | None = None,
         **options: object) -> dict[str, Any]:
     """Runs a scenario and returns its result, as `recoup run --format json` prints it.
 
@@ -98,8 +96,8 @@ def _default_database(sweep: File, words: list[str]) -> Path:
     return path
 
 
-def sweep(sweep: File, database: Optional[File] = None, *, jobs: Optional[int] = None,
-          where: Optional[str] = None, **options: object) -> Sweep:
+def sweep(sweep: File, database: File | None = None, *, jobs: int | None = None,
+          where: str | None = None, **options: object) -> Sweep:
     """Runs a sweep file or tunes a job. Returns the database and, with pandas, its frame().
 
     database  the SQLite file for the results. The default is the input's name with .db, in

@@ -1,15 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Turns keyword arguments into the program's options. The program checks names and values."""
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Iterable, Mapping
-from typing import Union
 
 from recoup._program import USAGE, InvalidInput
 
-File = Union[str, 'os.PathLike[str]']
+type File = str | os.PathLike[str]
 
 # These make the program print something else than the result that a function returns.
 WITHOUT_RESULT = ('drill', 'dry_run', 'format', 'hash', 'help', 'print_sweep', 'show')

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Finds the program recoup and calls it."""
-from __future__ import annotations
-
 import importlib.metadata
 import os
 import shutil

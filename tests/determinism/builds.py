@@ -57,6 +57,7 @@ def cross(name, what, triplet, cpu, flags, runner):
                  link='-static', runner=runner, tools=[triplet + '-ar'])
 
 
+CLANG = 'clang-22'
 RELEASE = '-O2 -DNDEBUG'
 BUILDS = (
     Build('gcc-O2', 'gcc -O2: the reference', 'gcc', RELEASE),
@@ -65,17 +66,17 @@ BUILDS = (
     Build('gcc-O3-native', 'gcc -O3 -march=native', 'gcc', '-O3 -DNDEBUG -march=native'),
     Build('gcc-lto', 'gcc -O2 -flto', 'gcc', RELEASE, options=('-DRECOUP_LTO=ON',)),
     Build('gcc-static', 'gcc -O2 -static', 'gcc', RELEASE, link='-static', own_libraries=True),
-    Build('clang-O0', 'clang -O0, checks inside on', 'clang', '-O0'),
-    Build('clang-O2', 'clang -O2', 'clang', RELEASE),
-    Build('clang-O3', 'clang -O3', 'clang', '-O3 -DNDEBUG'),
-    Build('clang-lto', 'clang -O2 -flto', 'clang', RELEASE + ' -flto', link='-fuse-ld=gold',
-          tools=['llvm-ar', 'ld.gold'],
-          options=('-DCMAKE_AR=llvm-ar', '-DCMAKE_RANLIB=llvm-ranlib')),
+    Build('clang-O0', 'clang -O0, checks inside on', CLANG, '-O0'),
+    Build('clang-O2', 'clang -O2', CLANG, RELEASE),
+    Build('clang-O3', 'clang -O3', CLANG, '-O3 -DNDEBUG'),
+    Build('clang-lto', 'clang -O2 -flto', CLANG, RELEASE + ' -flto', link='-fuse-ld=gold',
+          tools=['llvm-ar-22', 'ld.gold'],
+          options=('-DCMAKE_AR=llvm-ar-22', '-DCMAKE_RANLIB=llvm-ranlib-22')),
     Build('gcc-sanitizers', 'gcc -O1, ASan and UBSan', 'gcc', '-O1 -g',
           options=('-DRECOUP_SANITIZE=ON',), probe_flags='-O1 -fsanitize=address'),
-    Build('clang-sanitizers', 'clang -O1, ASan and UBSan', 'clang', '-O1 -g',
+    Build('clang-sanitizers', 'clang -O1, ASan and UBSan', CLANG, '-O1 -g',
           options=('-DRECOUP_SANITIZE=ON',), probe_flags='-O1 -fsanitize=address'),
-    Build('clang-msan', 'clang -O1, MemorySanitizer', 'clang',
+    Build('clang-msan', 'clang -O1, MemorySanitizer', CLANG,
           '-O1 -g -fsanitize=memory -fno-sanitize-recover=all', link='-fsanitize=memory',
           own_libraries=True),
     Build('gcc-pattern', 'gcc, automatic variables filled with a pattern', 'gcc',
@@ -224,6 +225,6 @@ class Workshop:
         """The program that shows what C does not promise, built the same way."""
         target = self.path('probe-' + build.name)
         source = os.path.join(self.source, 'tests', 'determinism', 'program', 'probe.c')
-        run([build.compiler, '-std=c11', '-w'] + build.probe_flags.split() + build.link.split()
+        run([build.compiler, '-std=c2x', '-w'] + build.probe_flags.split() + build.link.split()
             + [source, '-o', target, '-lm'])
         return target

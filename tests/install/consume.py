@@ -112,7 +112,7 @@ class Consumer:
                 run(['sh', '-c', 'echo "#include <%s>" | %s -std=c11 -pedantic-errors -Wall '
                      '-Werror -I%s -fsyntax-only -xc -'
                      % (path, self.a.compiler, shlex.quote(include))])
-                if shutil.which('clang'):
+                if shutil.which('clang-22'):
                     self.check_cplusplus(include, path)
                 else:
                     print('skipped: %s as C++, because clang is absent' % path)
@@ -124,7 +124,8 @@ class Consumer:
         with open(source, 'w', encoding='utf-8') as file:
             file.write('#include <%s>\nextern void *const all[] = {%s};\n'
                        % (path, ', '.join('(void *)%s' % name for name in sorted(functions))))
-        run(['clang', '-std=c++17', '-Wall', '-Werror', '-I' + include, '-c', source, '-o', made])
+        run(['clang-22', '-std=c++17', '-Wall', '-Werror', '-I' + include, '-c', source,
+             '-o', made])
         wanted = {line.split()[-1] for line in run(['nm', '-u', made]).splitlines()}
         expect(functions and functions <= wanted, '%s: C++ looks for %s' % (path, sorted(wanted)))
 

@@ -18,7 +18,7 @@ try:
     import jsonschema
     import yaml
 except ImportError as missing:
-    print('skipped: %s; python3-jsonschema and python3-yaml are needed' % missing)
+    print('skipped: %s; scripts/requirements.txt has the packages' % missing)
     sys.exit(77)
 
 REFUSED = ('25-unknown-key', '27-missing-keys', '28-version-2', '29-bad-name', '32-seed-negative',

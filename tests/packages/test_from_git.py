@@ -6,7 +6,7 @@ import shutil
 from support import Skipped, copy_sources, expect, main, run
 
 ENGINE = '''
-cmake_minimum_required(VERSION 3.21)
+cmake_minimum_required(VERSION 4.4)
 project(engine LANGUAGES C)
 include(FetchContent)
 FetchContent_Declare(recoup GIT_REPOSITORY %s GIT_TAG main)

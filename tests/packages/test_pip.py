@@ -27,8 +27,22 @@ def missing_compiler(build, folder):
         done = subprocess.run([cmake, '-P', build.source / 'cmake' / 'RecoupRequirements.cmake'],
                               env={'PATH': str(folder), 'CC': name}, text=True,
                               capture_output=True, check=False)
-        expect('apt-get install' in done.stderr, done.stderr)
-        expect(('build-essential' in done.stderr) == is_missing, done.stderr)
+        expect(('found no C compiler' if is_missing else 'apt-get install')
+               in ' '.join(done.stderr.split()), done.stderr)
+
+
+def old_compiler(build, folder):
+    script = folder / 'compiler.cmake'
+    script.write_text(f'include("{build.source}/cmake/RecoupRequirements.cmake")\n'
+                      'recoup_check_compiler()\n')
+    cases = (15, 'OFF', True), (16, 'OFF', False), (12, 'ON', False)
+    for version, is_library, is_rejected in cases:
+        done = subprocess.run(['cmake', '-DCMAKE_C_COMPILER_ID=GNU',
+                               f'-DCMAKE_C_COMPILER_VERSION={version}.1',
+                               f'-DRECOUP_LIBRARY_ONLY={is_library}', '-P', script],
+                              text=True, capture_output=True, check=False)
+        expect((done.returncode != 0, 'needs GCC 16' in done.stderr) == (is_rejected, is_rejected),
+               done.stderr)
 
 
 def test(build, folder):
@@ -38,6 +52,7 @@ def test(build, folder):
     pip = [programs / 'pip', 'install', '--disable-pip-version-check']
     missing_libraries(pip, source, folder)
     missing_compiler(build, folder)
+    old_compiler(build, folder)
     # Other tests cover the optimized build, which takes three times as long.
     run([*pip, f'git+{source.as_uri()}'],
         extra={'SKBUILD_CMAKE_DEFINE': 'CMAKE_C_FLAGS_RELEASE=-O0 -DNDEBUG;RECOUP_LTO=OFF'})

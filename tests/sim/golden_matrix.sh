@@ -28,12 +28,12 @@ compare() { # NAME FILE
     fi
 }
 
-for compiler in gcc clang; do
+for compiler in gcc clang-22; do
     command -v $compiler >/dev/null 2>&1 || { echo "skipped: $compiler is absent"; continue; }
     for level in "-O0" "-O3" "-O3 -DNDEBUG -march=native" "-O2 -fsigned-char"; do
         name=$(printf '%s%s' $compiler "$level" | tr -c 'A-Za-z0-9\n' _)
         # shellcheck disable=SC2086
-        $compiler -std=c11 -ffp-contract=off $level -I. -Itests $sources -lm -o "$work_dir/$name"
+        $compiler -std=c23 -ffp-contract=off $level -I. -Itests $sources -lm -o "$work_dir/$name"
         builds=$((builds + 1))
         "$work_dir/$name" >"$work_dir/$name.plain"
         GLIBC_TUNABLES=$masked "$work_dir/$name" >"$work_dir/$name.masked"

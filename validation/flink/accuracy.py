@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Scores all blind tests by the same measures, for the table of docs/accuracy.md."""
-from __future__ import annotations
-
 import csv
 import dataclasses
 import pathlib

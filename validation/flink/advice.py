@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Recoup's side of a blind campaign: the advice, the changed configuration and the predictions."""
-from __future__ import annotations
-
 import collections
 import json
 import pathlib

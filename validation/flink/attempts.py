@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Follows a job in the logs of its JobManagers and TaskManagers, and measures its lost work."""
-from __future__ import annotations
-
 import dataclasses
 import re
 

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Reads blind campaigns and scores single runs. targets.py scores a whole campaign."""
-from __future__ import annotations
-
 import dataclasses
 import json
 import pathlib

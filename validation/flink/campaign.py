@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A blind campaign: record and import the jobs, store the advice and all predictions, then run."""
-from __future__ import annotations
-
 import concurrent.futures
 import contextlib
 import datetime

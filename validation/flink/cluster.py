@@ -3,8 +3,6 @@
 
 Each process is ended by the handle with which it was started, never by name.
 """
-from __future__ import annotations
-
 import dataclasses
 import glob
 import json

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Draws the manual's figure: lost work and bytes over the pause, predicted and measured."""
-from __future__ import annotations
-
 import pathlib
 
 from sweep_targets import Sweep

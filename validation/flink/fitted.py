@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Scores Recoup on the observations that its model was fitted to."""
-from __future__ import annotations
-
 import collections
 import concurrent.futures
 import dataclasses

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measures how long HDFS takes to close an event file."""
-from __future__ import annotations
-
 import os
 import statistics
 import subprocess

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Installs Flink and its services below build/flink. Each part is installed on first use."""
-from __future__ import annotations
-
 import functools
 import pathlib
 import shutil

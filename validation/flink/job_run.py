@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs a SQL or DataStream job on a new cluster, optionally with failures."""
-from __future__ import annotations
-
 import pathlib
 import signal
 import threading

@@ -3,8 +3,6 @@
 
 At size 1, `tolls` and `sensors` take a little over ten minutes.
 """
-from __future__ import annotations
-
 import collections
 import dataclasses
 import pathlib

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares Recoup with the runs in large/, which measure the JobManager's resources."""
-from __future__ import annotations
-
 import dataclasses
 import json
 import pathlib

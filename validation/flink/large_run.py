@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs a scenario that states the JobManager's heap, and measures the JobManager's resources."""
-from __future__ import annotations
-
 import os
 import pathlib
 import re

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Keeps observations append-only: ledger.txt has a checksum of each stored run and prediction."""
-from __future__ import annotations
-
 import hashlib
 import json
 import pathlib

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs a plan on real Flink, and reads from its logs and files what happened."""
-from __future__ import annotations
-
 import collections
 import dataclasses
 import errno

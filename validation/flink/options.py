@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Reads the names, types and defaults of options from the ConfigOptions of each Flink release."""
-from __future__ import annotations
-
 import json
 import pathlib
 import subprocess

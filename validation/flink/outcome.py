@@ -5,8 +5,6 @@ An observation is a file NAME.json beside the scenario NAME.yaml: {"runs": [RUN,
 that scenario on real Flink, with what was seen. README.md lists the fields. Both worlds are
 compared field by field, and only by what was observed.
 """
-from __future__ import annotations
-
 import dataclasses
 import json
 import pathlib

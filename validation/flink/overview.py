@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Summarises the blind campaigns for the README and validation/blind-tests.md."""
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from page import marked, share, table

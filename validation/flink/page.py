@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Formats the tables and sentences that the pages about real Flink share."""
-from __future__ import annotations
-
 import collections
 import re
 import statistics

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Edits files by following the screen of `recoup advise` literally, as a user would."""
-from __future__ import annotations
-
 import json
 import re
 

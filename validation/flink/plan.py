@@ -5,8 +5,6 @@ Recoup itself reads the scenario and draws its laws, so both worlds run the same
 of a fault is told by the job's progress, as so many finishes and the time since the last of them: a
 busy machine then changes how long a run takes, and not what is asked.
 """
-from __future__ import annotations
-
 import dataclasses
 import json
 import math

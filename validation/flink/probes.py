@@ -6,8 +6,6 @@
 
 Without a name, each probe runs once. A name may be repeated. The logs stay in build/flink/probes.
 """
-from __future__ import annotations
-
 import collections
 import concurrent.futures
 import contextlib

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Collects what is published about each blind campaign, whichever kind it is."""
-from __future__ import annotations
-
 import dataclasses
 import pathlib
 from collections.abc import Sequence

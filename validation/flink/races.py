@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Repeats failures on real Flink to measure two races, and the cost of the fix for REPORT-RACE."""
-from __future__ import annotations
-
 import contextlib
 import itertools
 import json

@@ -4,8 +4,6 @@
 A difference is allowed only if differences.json lists it with its reason, and what is listed must
 still differ: {"reason": ..., "differs": {QUANTITY: [EXPERIMENT, ...]}}.
 """
-from __future__ import annotations
-
 import concurrent.futures
 import dataclasses
 import functools

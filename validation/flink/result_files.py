@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Writes the scored runs on real Flink as CSV, and the page that describes those files."""
-from __future__ import annotations
-
 import csv
 import io
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Crashes the JobManager of small jobs, and compares their output rows. See rows/README.md."""
-from __future__ import annotations
-
 import concurrent.futures
 import contextlib
 import dataclasses

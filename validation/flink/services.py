@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """ZooKeeper, HDFS, MinIO and kube-apiserver on 127.0.0.1. Each starts on first use."""
-from __future__ import annotations
-
 import functools
 import json
 import os

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Scores a blind campaign of flush intervals, timeouts, storage faults and bad outcomes."""
-from __future__ import annotations
-
 import dataclasses
 import itertools
 import pathlib

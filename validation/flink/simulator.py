@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs a scenario in Recoup and tells its outcome as observations of real Flink are told."""
-from __future__ import annotations
-
 import dataclasses
 import itertools
 import json

@@ -1,8 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs the scripts of tests/commands/advise/sql_scans.jsonl on Flink and checks their answers."""
-from __future__ import annotations
-
 import argparse
 import contextlib
 import json

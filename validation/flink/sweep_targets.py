@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Scores a blind campaign that sweeps the snapshot pause of long jobs."""
-from __future__ import annotations
-
 import dataclasses
 import itertools
 import pathlib

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Lets real Flink judge how Recoup reads each form of configuration, and the advice for it."""
-from __future__ import annotations
-
 import collections
 import concurrent.futures
 import contextlib
@@ -90,7 +88,7 @@ def report(program: pathlib.Path, cases: list[Case]) -> bool:
         found = check(program, case)
         if found:
             print(f'Flink {case["flink"]}, {case["form"]}: DIFFERENT', *found,
-                  *case.get('pasted', case['input'])['files'].values(), sep='\n')
+                  *case['pasted' if 'pasted' in case else 'input']['files'].values(), sep='\n')
         for form in (case['form'], 'All'):
             counts[form].update({'Cases': 1, 'Agree': not found, 'Started': has_started(case),
                                  'Rejected': 'error' in case['input']['flink']})

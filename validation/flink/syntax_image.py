@@ -6,8 +6,6 @@
 
 This replaces the stored observations. `validate-flink --syntax` includes the check.
 """
-from __future__ import annotations
-
 import json
 import os
 import pathlib

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Generates Flink configurations in each form for which Recoup prints that form's own syntax."""
-from __future__ import annotations
-
 import random
 from collections.abc import Callable
 from typing import Any

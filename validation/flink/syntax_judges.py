@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs a configuration through Flink's own scripts, and returns the options of each process."""
-from __future__ import annotations
-
 import contextlib
 import json
 import os

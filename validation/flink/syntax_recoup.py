@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What Recoup reads and advises for a configuration, compared with what Flink reported."""
-from __future__ import annotations
-
 import json
 import pathlib
 import re

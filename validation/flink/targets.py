@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Scores a blind campaign against its targets. The defaults are those of the short campaigns."""
-from __future__ import annotations
-
 import dataclasses
 import json
 import pathlib

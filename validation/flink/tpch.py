@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The input of shipping.sql, from a TPC-H generator, and the rows that the query must produce."""
-from __future__ import annotations
-
 import collections
 import pathlib
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Imports a job by URL from a real JobManager and history server, and records their responses."""
-from __future__ import annotations
-
 import contextlib
 import gzip
 import json

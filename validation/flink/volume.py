@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A small ext4 file system that can be filled or frozen. It needs root."""
-from __future__ import annotations
-
 import errno
 import pathlib
 

@@ -38,7 +38,7 @@ function makeWorker() {
       waiting.get(e.data.id)(JSON.parse(e.data.text));
       waiting.delete(e.data.id);
     };
-  } catch (refused) {
+  } catch {
     if (!window.Recoup) (0, eval)(module + '\nwindow.Recoup = Recoup;');
     local = simulator(data.files, data.scenario);
   }

@@ -27,7 +27,7 @@ def expand_includes(entry):
 
     Plain preprocessing would drop the comments, macros and indentation that checks look at."""
     options = shlex.split(entry['command'])[1:]
-    done = subprocess.run(['clang', *options, '-E', '-frewrite-includes', '-o', '-'],
+    done = subprocess.run(['clang-22', *options, '-E', '-frewrite-includes', '-o', '-'],
                           cwd=entry['directory'], capture_output=True)
     return os.fsdecode(done.stdout) if done.returncode == 0 else None
 
@@ -37,7 +37,7 @@ class Cache:
         folder = os.environ.get('RECOUP_LINT_CACHE')
         self.folder = pathlib.Path(folder) if folder else None
         self.root = root
-        self.versions = [tool_version(name) for name in ('clang', 'clang-tidy')]
+        self.versions = [tool_version(name) for name in ('clang-22', 'clang-tidy-22')]
 
     def path_of(self, inputs):
         text = '\0'.join([*self.versions, *inputs]).replace(self.root, '<root>')

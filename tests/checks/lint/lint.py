@@ -113,13 +113,14 @@ def inputs_of(entry, names, is_new):
 def check_source(entry, names, build):
     """Runs clang, and clang-tidy for the lines of `names` if there are any."""
     options = shlex.split(entry['command'])[1:]
-    warnings = run(['clang', '-fsyntax-only', '-Werror', *options], entry['directory'])
+    warnings = run(['clang-22', '-fsyntax-only', '-Werror', *options], entry['directory'])
     return [warnings, run_clang_tidy(entry, names, build)] if names else [warnings]
 
 
 def run_clang_tidy(entry, names, build):
     only = json.dumps([{'name': name} for name in names])
-    command = ['clang-tidy', '--quiet', '--checks=' + ','.join('-' + check for check in LEFT_OUT),
+    command = ['clang-tidy-22', '--quiet',
+               '--checks=' + ','.join('-' + check for check in LEFT_OUT),
                '--line-filter=' + only, '-p', build]
     # The static analyser's deep mode would take longer than all tests together.
     command += ['--extra-arg=' + word
@@ -129,11 +130,8 @@ def run_clang_tidy(entry, names, build):
 
 
 def lint_javascript(root, names, _):
-    config = os.path.join(HERE, 'eslint.json')
-    # Another node than Debian's does not look where Debian has the modules.
-    os.environ['NODE_PATH'] = '/usr/share/nodejs'
-    command = ['eslint', '--format', 'unix', '--no-eslintrc', '--config', config]
-    return [run(command + names, root)]
+    config = os.path.join(HERE, 'eslint.config.cjs')
+    return [run(['eslint', '--config', config, *names], root)]
 
 
 def lint_java(root, names, _):
@@ -151,7 +149,7 @@ KINDS = {
     'python': ('flake8', files.is_python, lint_python),
     'types': ('mypy', files.is_python, lint_types),
     'shell': ('shellcheck', files.is_shell, lint_shell),
-    'c': ('clang-tidy', files.is_c, lint_c),
+    'c': ('clang-tidy-22', files.is_c, lint_c),
     'javascript': ('eslint', lambda _, name: name.endswith('.js'), lint_javascript),
     'java': ('mvn', lambda _, name: name.endswith('.java'), lint_java),
 }
@@ -166,7 +164,7 @@ def main():
     tool, belongs, lint = KINDS[arguments.kind]
     root = os.path.abspath(arguments.root)
     if shutil.which(tool) is None:
-        print('%s is absent; scripts/packages.txt names its package' % tool)
+        print('%s is absent; run scripts/test --merge' % tool)
         return SKIPPED
     names = [name for name in files.new_files(root) if belongs(root, name)]
     results = lint(root, names, arguments.build) if names else []

@@ -14,7 +14,7 @@ HEADER = 'static inline int f(int a) { return a > 1 && a > 1; } // NOLINT\n'
 SETTINGS = "{Checks: 'misc-redundant-*', WarningsAsErrors: '*', HeaderFilterRegex: '.*'}\n"
 
 
-@unittest.skipUnless(shutil.which('clang-tidy'), 'clang-tidy is absent')
+@unittest.skipUnless(shutil.which('clang-tidy-22'), 'clang-tidy is absent')
 class Cached(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()

@@ -18,6 +18,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[3]
 CMOCKA = str(pathlib.Path(sys.argv[1]).resolve())
 MOCKS = '''
 install_packages() { :; }
+install_tools() { :; }
 build() { [ -d "$root/build/$1" ]; }
 '''
 CASES = '''import unittest
@@ -169,7 +170,7 @@ class Summary(unittest.TestCase):
         tests = ''.join(f'recoup_test(t{n} {words} COMMAND true)\n'
                         for n, words in enumerate(options))
         (self.root / 'CMakeLists.txt').write_text(
-            'cmake_minimum_required(VERSION 3.21)\nproject(gate NONE)\nenable_testing()\n'
+            'cmake_minimum_required(VERSION 4.4)\nproject(gate NONE)\nenable_testing()\n'
             f'include("{ROOT}/cmake/RecoupTests.cmake")\n{tests}')
         done = subprocess.run(['cmake', '-S', self.root, '-B', self.root / 'gate'], text=True,
                               capture_output=True)

@@ -239,7 +239,7 @@ class Forms(WriteCase):
         self.assertEqual(self.read('config.yaml'),
                          's3.secret-key: hunter2\n' + formats.flat(GOOD))
 
-    @unittest.skipIf(yaml is None, 'python3-yaml is not installed')
+    @unittest.skipIf(yaml is None, 'PyYAML is not installed')
     def test_another_parser_reads_the_recommended_options(self):
         kept = {**HA, RECOVERY: 'true'}
         options = {**kept, TYPE: 'fixed-delay', 'restart-strategy.fixed-delay.attempts': '1'}

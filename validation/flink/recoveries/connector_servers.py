@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The jars of the connectors, and the servers that they use. Each starts on first use."""
-from __future__ import annotations
-
 import functools
 import importlib
 import os

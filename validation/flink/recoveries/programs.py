@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The programs that a campaign crashes, in the form that Submitter.java takes."""
-from __future__ import annotations
-
 import dataclasses
 import importlib
 import pathlib

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Turns the folder of a run into a record. README.md describes the fields."""
-from __future__ import annotations
-
 import collections
 import json
 import pathlib

@@ -6,8 +6,6 @@ Each program runs without a failure, and then with crashes of its JobManager. Ea
 control, which repeats it without job recovery. The same command resumes after an interruption.
 The exit code is 1 if Flink and Recoup differ or a program did not run, and 2 after an error.
 """
-from __future__ import annotations
-
 import argparse
 import contextlib
 import dataclasses

@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The published tables of the stored recoveries."""
-from __future__ import annotations
-
 import collections
 import json
 from collections.abc import Iterable, Sequence

@@ -4,8 +4,6 @@
 Without job recovery, Flink 2.x derives their IDs from the order in which it creates them. The IDs
 therefore differ from those of the reference run, and between the JobManagers of one run.
 """
-from __future__ import annotations
-
 import json
 import pathlib
 import re

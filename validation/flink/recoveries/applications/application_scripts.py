@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The steps of each application's main(), for ApplicationJob.java, and their input."""
-from __future__ import annotations
-
 import dataclasses
 import pathlib
 

@@ -4,8 +4,6 @@
 
 It prints one record per run as JSON. README.md describes the arms and the fields.
 """
-from __future__ import annotations
-
 import argparse
 import collections
 import contextlib
