@@ -81,8 +81,8 @@ static void follow_version(struct config_reader *reader, struct config *config,
     for (uint32_t i = command->start > 2 ? command->start - 2 : 0; i < command->start; i++) {
         const char *word = command->words[i].text;
         const char *folder = strstr(word, "flink-");
-        const char *version = folder != NULL ? folder + strlen("flink-") : "";
-        size_t size = strspn(version, "0123456789.");
+        const char *version = folder != NULL ? folder + strlen("flink-") : NULL;
+        size_t size = version != NULL ? strspn(version, "0123456789.") : 0;
         if (size > 2 && version[1] == '.' && version[size] == '/' && config->version[0] == '\0') {
             config->version = scenario_copy(reader->memory, version, size);
         }

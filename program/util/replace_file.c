@@ -51,9 +51,11 @@ static void remove_abandoned(const char *target)
     if (folder == NULL) {
         return;
     }
+    const int descriptor = dirfd(folder);
+
     for (const struct dirent *entry = readdir(folder); entry != NULL; entry = readdir(folder)) {
-        if (is_abandoned(entry->d_name, slash != NULL ? slash + 1 : target)) {
-            (void)unlinkat(dirfd(folder), entry->d_name, 0);
+        if (descriptor >= 0 && is_abandoned(entry->d_name, slash != NULL ? slash + 1 : target)) {
+            (void)unlinkat(descriptor, entry->d_name, 0);
         }
     }
     (void)closedir(folder);

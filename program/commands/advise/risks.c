@@ -102,9 +102,9 @@ static void note_added_wrong_output(struct advice *advice)
     const enum scenario_failure_type type = advice_find_added_wrong_output(advice);
     struct hazard_finding *noted = NULL;
 
-    for (struct hazard_finding *f = advice->plan.findings;
-         type != SCENARIO_FAILURE_COUNT && f < advice->plan.findings + advice->plan.n_findings;
-         f++) {
+    for (uint32_t i = 0; type != SCENARIO_FAILURE_COUNT && i < advice->plan.n_findings; i++) {
+        struct hazard_finding *f = &advice->plan.findings[i];
+
         if (hazard_plan_keeps(&advice->plan, &f->fix) &&
             (noted == NULL || f->hazard == hazard_find("NO-RESTART"))) {
             noted = f;

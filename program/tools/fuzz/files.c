@@ -46,7 +46,7 @@ static bool has_content(const char *path, const struct util_text *text)
         return false;
     }
     size_t n = 0;
-    while (n < text->size && fgetc(file) == (unsigned char)text->data[n]) {
+    for (int c; n < text->size && (c = fgetc(file)) != EOF && c == (unsigned char)text->data[n];) {
         n++;
     }
     (void)fclose(file);

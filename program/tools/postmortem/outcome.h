@@ -6,7 +6,7 @@
 
 #include "tools/postmortem/judge.h"
 
-#define OUTCOME_CAUSES_MAX (LOG_FAILURES + LOG_STORAGES + 9u)
+#define OUTCOME_CAUSES_MAX ((int)LOG_FAILURES + (int)LOG_STORAGES + 9u)
 
 // A line of a log.
 struct outcome_quote {

@@ -22,12 +22,16 @@ def tool_version(name):
     return f'{version} {os.stat(shutil.which(name)).st_mtime_ns}'
 
 
+def options_of(entry):
+    """The options of a compile command. clang rejects -c unless it writes an object."""
+    return [word for word in shlex.split(entry['command'])[1:] if word != '-c']
+
+
 def expand_includes(entry):
     """The source of a compile command with all its headers, or None if one is missing.
 
     Plain preprocessing would drop the comments, macros and indentation that checks look at."""
-    options = shlex.split(entry['command'])[1:]
-    done = subprocess.run(['clang-22', *options, '-E', '-frewrite-includes', '-o', '-'],
+    done = subprocess.run(['clang-22', *options_of(entry), '-E', '-frewrite-includes', '-o', '-'],
                           cwd=entry['directory'], capture_output=True)
     return os.fsdecode(done.stdout) if done.returncode == 0 else None
 

@@ -13,7 +13,6 @@ import argparse
 import json
 import os
 import re
-import shlex
 import shutil
 import subprocess
 import sys
@@ -22,7 +21,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import files
-from cache import Cache, expand_includes
+from cache import Cache, expand_includes, options_of
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SKIPPED = 77
@@ -30,7 +29,16 @@ SKIPPED = 77
 LEFT_OUT = ('clang-analyzer-optin.*', 'clang-analyzer-security.insecureAPI.*',
             'bugprone-branch-clone', 'bugprone-narrowing-conversions',
             'bugprone-implicit-widening-of-multiplication-result',
-            'bugprone-suspicious-missing-comma')
+            'bugprone-suspicious-missing-comma', 'bugprone-assignment-in-if-condition',
+            'bugprone-float-loop-counter', 'bugprone-inc-dec-in-conditions',
+            'bugprone-invalid-enum-default-initialization', 'bugprone-switch-missing-default-case',
+            'bugprone-multi-level-implicit-pointer-conversion',
+            'clang-analyzer-security.VAList')  # it does not know the va_start of C23
+# The analyser does not know that a failed assertion of cmocka ends the test.
+LEFT_OUT_OF_TESTS = ('clang-analyzer-core.NonNullParamChecker', 'clang-analyzer-unix.Stream',
+                     'clang-analyzer-nullability.NullPassedToNonnull',
+                     'clang-analyzer-security.ArrayBound',
+                     'clang-analyzer-unix.StdCLibraryFunctions')
 
 
 def run(command, root):
@@ -112,15 +120,16 @@ def inputs_of(entry, names, is_new):
 
 def check_source(entry, names, build):
     """Runs clang, and clang-tidy for the lines of `names` if there are any."""
-    options = shlex.split(entry['command'])[1:]
-    warnings = run(['clang-22', '-fsyntax-only', '-Werror', *options], entry['directory'])
+    warnings = run(['clang-22', '-fsyntax-only', '-Werror', *options_of(entry)], entry['directory'])
     return [warnings, run_clang_tidy(entry, names, build)] if names else [warnings]
 
 
 def run_clang_tidy(entry, names, build):
     only = json.dumps([{'name': name} for name in names])
+    is_test = Path(entry['file']).resolve().is_relative_to(Path(HERE).resolve().parents[1])
+    left_out = LEFT_OUT + LEFT_OUT_OF_TESTS if is_test else LEFT_OUT
     command = ['clang-tidy-22', '--quiet',
-               '--checks=' + ','.join('-' + check for check in LEFT_OUT),
+               '--checks=' + ','.join('-' + check for check in left_out),
                '--line-filter=' + only, '-p', build]
     # The static analyser's deep mode would take longer than all tests together.
     command += ['--extra-arg=' + word

@@ -92,7 +92,9 @@ bool event_scan_open(struct event_scan *scan, const char *folder, struct util_te
     scan->message = message;
     scan->stages = json_object();
     scan->folder = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    entries = scan->folder < 0 ? NULL : fdopendir(dup(scan->folder));
+    const int copy = scan->folder < 0 ? -1 : dup(scan->folder);
+
+    entries = copy < 0 ? NULL : fdopendir(copy);
     if (entries == NULL) {
         good = complain(scan, folder, strerror(errno));
     }

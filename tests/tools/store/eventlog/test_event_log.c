@@ -233,6 +233,7 @@ static void compare_record(const json_t *dumped, const char *wanted)
     unsigned event = 0;
     unsigned coordinators = 0;
     unsigned shuffle = 0;
+    // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): the numbers are compared
     bool finished = sscanf(wanted, "finished %u = 12 + %u + %u + %u", &size, &event, &coordinators,
                            &shuffle) == 4;
 
@@ -242,6 +243,7 @@ static void compare_record(const json_t *dumped, const char *wanted)
                          coordinators);
         assert_int_equal(json_is_true(json_object_get(dumped, "recovery_point")), shuffle > 0);
     } else {
+        // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): as above
         assert_int_equal(sscanf(wanted, "initialized %u", &size), 1);
         assert_string_equal(json_string_value(json_object_get(dumped, "name")), "INITIALIZED");
     }
