@@ -26,7 +26,6 @@ set(CPACK_DEBIAN_PROGRAM_PACKAGE_SECTION science)
 set(CPACK_DEBIAN_PROGRAM_PACKAGE_RECOMMENDS "curl, ca-certificates") # to read URLs
 set(CPACK_DEBIAN_LIBRARY_PACKAGE_NAME librecoup-dev)
 set(CPACK_DEBIAN_LIBRARY_PACKAGE_SECTION libdevel)
-set(CPACK_DEBIAN_LIBRARY_PACKAGE_CONTROL_EXTRA ${CMAKE_CURRENT_SOURCE_DIR}/debian/triggers)
 set(CPACK_DEBIAN_LIBRARY_PACKAGE_DEPENDS "libxxhash-dev, libuv1-dev")
 set(CPACK_COMPONENT_PROGRAM_DESCRIPTION
 "Recoup estimates how much work a Flink batch job loses when a JobManager, a

@@ -79,9 +79,9 @@ install_missing() {
 
 # require_tool COMMAND VERSION: ends with exit code 2 unless the command has at least that version.
 require_tool() {
-    found=$("$1" --version 2>/dev/null | head -n 1 | grep -oE '[0-9]+(\.[0-9]+)+' | tail -n 1) || true
+    found=$("$1" --version 2>/dev/null | head -n 1 | grep -oE '[0-9]+(\.[0-9]+)+') || true
     if [ "$(printf '%s\n' "$2" "${found:-0}" | sort -V | head -n 1)" != "$2" ]; then
-        say "Recoup needs $1 $2 or later on the PATH, but found ${found:-none}. See docs/install.md."
+        say "Recoup needs $1 $2 or later, but the PATH has ${found:-none}."
         exit 2
     fi
 }
