@@ -61,8 +61,8 @@ def tpch_generator() -> pathlib.Path:
 def duckdb() -> pathlib.Path:
     """The Python packages that generate TPC-DS."""
     return once(BUILD / 'duckdb', lambda folder: call(
-        sys.executable, '-m', 'pip', 'install', '--no-deps', '--target', folder, 'duckdb==1.5.5',
-        'duckdb-extension-tpcds==1.5.5'))
+        sys.executable, '-m', 'pip', 'install', '--no-deps', '--target', folder, 'duckdb==2.0.0',
+        'duckdb-extension-tpcds==2.0.0'))
 
 
 def hdfs_servers() -> pathlib.Path:
@@ -87,10 +87,13 @@ class Flink:
 
     @functools.cached_property
     def home(self) -> pathlib.Path:
-        """The distribution. Apache's PyPI packages contain its bin/ and lib/."""
+        """The distribution. Apache's PyPI packages contain its bin/ and lib/.
+
+        Their Python code never runs, so the wheels of an older Python will do."""
         return once(self.folder / 'distribution', lambda folder: call(
             sys.executable, '-m', 'pip', 'install', '--no-deps', '--no-compile', '--target', folder,
-            f'apache-flink=={self.version}', f'apache-flink-libraries=={self.version}')) / 'pyflink'
+            '--python-version', '3.11', f'apache-flink=={self.version}',
+            f'apache-flink-libraries=={self.version}')) / 'pyflink'
 
     @functools.cached_property
     def s3_plugins(self) -> pathlib.Path:

@@ -85,7 +85,7 @@ def jars(name: str) -> pathlib.Path:
 def kafka_client() -> types.ModuleType:
     packages = install.once(install.BUILD / 'kafka-client', lambda folder: install.call(
         sys.executable, '-m', 'pip', 'install', '--no-deps', '--target', folder,
-        'confluent-kafka==2.6.1'))
+        'confluent-kafka==2.16.2'))
     sys.path.append(str(packages))
     return importlib.import_module('confluent_kafka')
 
