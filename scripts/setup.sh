@@ -91,6 +91,7 @@ require_tool() {
 install_tools() {
     tools=$root/build/tools
     require_tool node 26
+    require_tool mvn 3.10
     if ! cmp -s "$root/scripts/requirements.txt" "$tools/requirements.txt" ||
         ! cmp -s "$root/scripts/package.json" "$tools/package.json" ||
         ! "$tools/bin/mypy" --version >/dev/null 2>&1; then

@@ -50,9 +50,18 @@ jobs:
               "$name" >"/usr/local/bin/$name"
             chmod +x "/usr/local/bin/$name"
           done
-          for name in cmake cpack ctest python3 node npm java mvn; do
+          for name in gcc-ar gcc-nm gcc-ranlib; do
+            ln -s "/opt/gcc/bin/x86_64-conda-linux-gnu-$name" "/usr/local/bin/$name"
+          done
+          for name in cmake cpack ctest python3 node npm java; do
             ln -s "/opt/tools/bin/$name" /usr/local/bin
           done
+          # conda-forge has only Maven 3.9, which fetches the newer one.
+          cd /opt
+          tools/bin/mvn -q -B org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy \
+            -DoutputDirectory=/opt -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin
+          tar -xzf apache-maven-3.10.3-bin.tar.gz
+          ln -s /opt/apache-maven-3.10.3/bin/mvn /usr/local/bin
       - name: Merge gate
         run: .ci/run
       - name: Release tier

@@ -55,6 +55,19 @@ class Summary(unittest.TestCase):
             setup.write(MOCKS)
         (self.root / 'cases.py').write_text(CASES)
 
+    def test_an_old_or_absent_tool_stops_the_run(self):
+        tool = self.root / 'tool'
+        for version, code in ('3.9.16', 2), ('3.10', 0), ('4.0.1', 0), (None, 2):
+            tool.unlink(missing_ok=True)
+            if version:
+                tool.write_text(f'#!/bin/sh\necho Tool {version}\n')
+                tool.chmod(0o755)
+            done = subprocess.run(['sh', '-euc', '. "$0"; require_tool "$1" 3.10',
+                                   self.root / 'scripts/setup.sh', tool],
+                                  text=True, capture_output=True, check=False)
+            self.assertEqual((done.returncode, f'has {version or "none"}.' in done.stderr),
+                             (code, code != 0), done.stderr)
+
     def python(self, *words):
         return [sys.executable, str(self.root / 'cases.py'), *words]
 
