@@ -18,6 +18,11 @@ inputs:
   options:
     description: Options of `recoup check`, separated by blanks.
     default: ''
+  toolchain:
+    description: >-
+      A folder into which micromamba installs GCC, CMake and Python if Recoup must be built. If
+      empty, the build uses the tools on the PATH.
+    default: ''
   junit:
     description: The file to write.
     default: recoup-junit.xml
@@ -35,10 +40,11 @@ runs:
         RUNS: ${{ inputs.runs }}
         CONFIG: ${{ inputs.config }}
         OPTIONS: ${{ inputs.options }}
+        TOOLCHAIN: ${{ inputs.toolchain }}
         JUNIT: ${{ inputs.junit }}
-      run: '"$GITHUB_ACTION_PATH/scripts/ci-check" --junit "$JUNIT" ${RUNS:+--runs "$RUNS"} ${CONFIG:+--config "$CONFIG"} $OPTIONS $PATHS'
+      run: '"$GITHUB_ACTION_PATH/scripts/ci-check" ${TOOLCHAIN:+--toolchain "$TOOLCHAIN"} --junit "$JUNIT" ${RUNS:+--runs "$RUNS"} ${CONFIG:+--config "$CONFIG"} $OPTIONS $PATHS'
     - if: always() && inputs.artifact != ''
-      uses: actions/upload-artifact@v6
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.artifact }}
         path: ${{ inputs.junit }}

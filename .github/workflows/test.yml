@@ -28,7 +28,7 @@ jobs:
       # Without git, the next step downloads an archive instead of cloning.
       - name: Install git
         run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           # The history shows which files predate the linters.
@@ -36,24 +36,14 @@ jobs:
       - name: Trust the clone, which belongs to the runner's user
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # Debian's compiler, CMake, Python, Node.js and Java are too old.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - name: Install the build tools
         run: |
-          micromamba create -qy -p /opt/gcc -c conda-forge gcc_impl_linux-64=16 gxx_impl_linux-64=16
-          micromamba create -qy -p /opt/tools -c conda-forge \
-            cmake=4.4 python=3.15 pip nodejs=26 openjdk=25 maven
-          # With Debian's headers and libraries instead of those of conda-forge.
-          for name in cc gcc g++; do
-            printf '#!/bin/sh\nexec /opt/gcc/bin/x86_64-conda-linux-gnu-%s --sysroot=/ "$@"\n' \
-              "$name" >"/usr/local/bin/$name"
-            chmod +x "/usr/local/bin/$name"
-          done
-          for name in gcc-ar gcc-nm gcc-ranlib; do
-            ln -s "/opt/gcc/bin/x86_64-conda-linux-gnu-$name" "/usr/local/bin/$name"
-          done
-          for name in cmake cpack ctest python3 node npm java; do
+          scripts/install-toolchain /opt nodejs=26 openjdk=25 maven
+          ln -s /opt/bin/* /usr/local/bin
+          for name in node npm java; do
             ln -s "/opt/tools/bin/$name" /usr/local/bin
           done
           # conda-forge has only Maven 3.9, which fetches the newer one.
