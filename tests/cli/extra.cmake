@@ -36,6 +36,7 @@ recoup_test(cli.misread_input IN quick sanitized PYTHON test_misread_input.py ${
 recoup_test(cli.untested IN quick sanitized PYTHON test_untested.py ${recoup})
 recoup_test(cli.expectations IN quick sanitized PYTHON test_expectations.py ${recoup})
 recoup_test(cli.guards IN quick sanitized COST 5 PYTHON test_guards.py ${recoup})
+recoup_test(cli.ci_check IN quick PYTHON test_ci_check.py)
 recoup_test(cli.verdicts IN quick sanitized COST 15 PYTHON test_verdicts.py ${recoup})
 recoup_test(cli.one_verdict IN release MERGE COST 30 PYTHON test_one_verdict.py ${recoup})
 recoup_test(cli.one_cell IN release MERGE COST 25 PYTHON test_one_cell.py ${recoup})
