@@ -6,6 +6,7 @@
 
 #include "advice/advice.h"
 #include "fixes/cells/sequence.h"
+#include "hazards/keys.h"
 
 // Whether a change is below a share of the baseline by twice its margin of 95%.
 static bool stays_below(const struct stats_difference *change, double share)
@@ -19,18 +20,28 @@ struct delay_test {
     struct advise_cells before, after;
 };
 
-// Simulates the choice with and without the restart delay. A few runs settle a type only if the
-// change stays below `share`. They never reject the delay, because its gain can lie in rare runs.
-static struct delay_test test_restart_delay(struct proposal *proposal, unsigned types, double share)
+// Simulates the choice without and with the restart delay.
+static struct delay_test simulate_both(struct proposal *proposal, struct advise_variant variant,
+                                       unsigned types)
 {
-    struct advise_job *job = proposal->job;
     struct proposal_choice delayed = proposal->choice;
-    unsigned open = 0;
 
     delayed.delays_restarts = true;
-    struct delay_test test = {
-        proposal_simulate(proposal, &proposal->choice, advise_few_runs(job), types),
-        proposal_simulate(proposal, &delayed, advise_few_runs(job), types)};
+    const struct advise_cells before =
+        proposal_simulate(proposal, &proposal->choice, variant, types);
+
+    return (struct delay_test){before, proposal_simulate(proposal, &delayed, variant, types)};
+}
+
+// A few runs settle a type only if the change stays below `share`. They never reject the delay,
+// because its gain can lie in rare runs. `set` is as in struct advise_variant.
+static struct delay_test test_restart_delay(struct proposal *proposal, unsigned types, double share,
+                                            const char *set)
+{
+    struct advise_job *job = proposal->job;
+    struct delay_test test = simulate_both(
+        proposal, (struct advise_variant){.runs = advise_few_runs(job), .set = set}, types);
+    unsigned open = 0;
 
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         const struct stats_comparison change =
@@ -41,9 +52,8 @@ static struct delay_test test_restart_delay(struct proposal *proposal, unsigned 
             open |= ADVISE_ONLY(type);
         }
     }
-    const struct delay_test more = {
-        proposal_simulate(proposal, &proposal->choice, advise_many_runs(job), open),
-        proposal_simulate(proposal, &delayed, advise_many_runs(job), open)};
+    const struct delay_test more = simulate_both(
+        proposal, (struct advise_variant){.runs = advise_many_runs(job), .set = set}, open);
 
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         if (more.before.of[type] != NULL) {
@@ -59,8 +69,12 @@ static bool restart_delay_helps(struct proposal *proposal)
 {
     const enum scenario_failure_type lost = SCENARIO_FAILURE_WORKER_LOST;
     struct advise_job *job = proposal->job;
+    // Only a new JobManager reads the event log, and writing it is most of a run's CPU time.
+    const bool needs_log =
+        job->fleet.has_own_faults || scenario_count_kept_faults(&job->scenario) > 0;
     const struct delay_test gain =
-        test_restart_delay(proposal, ADVISE_ONLY(lost), -STATS_CLEAR_SHARE);
+        test_restart_delay(proposal, ADVISE_ONLY(lost), -STATS_CLEAR_SHARE,
+                           needs_log ? NULL : "config." KEY_RECOVERY "=false");
     const struct stats_comparison change =
         advise_compare(job, gain.before.of[lost], gain.after.of[lost]);
     const struct stats_difference *delay = &change.costs[RUN_COST_EFFECTIVE_DELAY];
@@ -69,7 +83,7 @@ static bool restart_delay_helps(struct proposal *proposal)
         return false;
     }
     const struct delay_test harm =
-        test_restart_delay(proposal, advise_tested_types(job), STATS_CLEAR_SHARE);
+        test_restart_delay(proposal, advise_tested_types(job), STATS_CLEAR_SHARE, NULL);
 
     return advise_find_harm(job, &harm.before, &harm.after) == SCENARIO_FAILURE_COUNT;
 }

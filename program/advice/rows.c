@@ -173,21 +173,6 @@ void advice_measure_row(struct advice *advice, enum advice_row_id id)
     }
 }
 
-// A drain hits two processes, which can give rare wrong output even without a sink.
-static void probe_drains(struct advice *advice, const struct hazard_report *plan)
-{
-    const uint32_t n = 2 * advise_many_runs(&advice->job);
-    const struct advise_cells cells =
-        advise_simulate(&advice->job, &(struct advise_variant){.plan = plan, .runs = n},
-                        ADVISE_ONLY(SCENARIO_FAILURE_DRAINED));
-    struct choice_cell counts[SCENARIO_FAILURE_COUNT];
-
-    count_cells(advice, &cells, ALL_RUNS, counts);
-    if (counts[SCENARIO_FAILURE_DRAINED].wrong > 0) {
-        advice->runs[SCENARIO_FAILURE_DRAINED] = n;
-    }
-}
-
 // What an outage costs depends so much on where it meets the job that a few runs miss the worst.
 static bool replays_outages(const struct advise_job *job)
 {
@@ -229,12 +214,9 @@ void advice_count_runs(struct advice *advice)
             advice->runs[type] = advise_many_runs(job);
         }
     }
-    if (!has_sink) {
-        probe_drains(advice, &advice->rows[first].plan);
-    }
 }
 
-bool advice_add_runs(struct advice *advice)
+static bool add_runs_of_bless(struct advice *advice)
 {
     const struct advice_row *chosen = &advice->rows[advice->chosen];
     const struct advise_variant variant = {.plan = &chosen->plan, .runs = ADVISE_MANY_RUNS};
@@ -255,6 +237,30 @@ bool advice_add_runs(struct advice *advice)
         }
     }
     return has_added;
+}
+
+// A drain hits two processes, which can give rare wrong output even without a sink.
+static bool add_drains(struct advice *advice)
+{
+    const enum scenario_failure_type drain = SCENARIO_FAILURE_DRAINED;
+    const struct advise_variant variant = {.plan = &advice->rows[advice->chosen].plan,
+                                           .runs = 2 * advise_many_runs(&advice->job)};
+    struct choice_cell counts[SCENARIO_FAILURE_COUNT];
+
+    if (hazard_can_duplicate(&advice->job.context.job) || advice->runs[drain] >= variant.runs) {
+        return false;
+    }
+    const struct advise_cells cells = advise_simulate(&advice->job, &variant, ADVISE_ONLY(drain));
+
+    count_cells(advice, &cells, ALL_RUNS, counts);
+    advice->runs[drain] = counts[drain].wrong > 0 ? variant.runs : advice->runs[drain];
+    return counts[drain].wrong > 0;
+}
+
+// In this order, the first drains share their beginnings with the other types.
+bool advice_add_runs(struct advice *advice)
+{
+    return (advice_can_be_checked(advice) && add_runs_of_bless(advice)) || add_drains(advice);
 }
 
 // --- what no run needs to show -------------------------------------------------------------------

@@ -9,8 +9,8 @@
 
 // Sets `runs`, from the job and from the runs of the first row.
 void advice_count_runs(struct advice *advice);
-// Raises `runs` for the types under which the runs of `bless` show a bad outcome of the chosen row
-// that its own runs lack. Returns whether there is one.
+// Tests the chosen row with more runs, such as those of `bless`, and raises `runs` for the types
+// under which they show a bad outcome that its own runs lack. Returns whether there is one.
 bool advice_add_runs(struct advice *advice);
 // Simulates options as often as a row, and fills the figures of `row`.
 void advice_fill_row(struct advice *advice, struct advise_variant variant, struct advice_row *row);

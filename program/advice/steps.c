@@ -6,6 +6,7 @@
 #include "hazards/keys.h"
 
 #define NONE SCENARIO_FAILURE_NONE
+#define CRASH SCENARIO_FAILURE_KILLED
 #define CLEAR_SHARE 0.01 // of the runs
 
 enum group { WITHOUT_RECOVERY, WITH_RECOVERY, TUNED };
@@ -90,7 +91,7 @@ static void keep_gain(struct advice_step *step, struct advice_gain gain)
 {
     struct advice_gain *best = &step->gains[gain.measure];
     const bool has_crash = best->measure == gain.measure && gain.measure <= ADVICE_GAIN_LOST_WORK &&
-                           best->failure == SCENARIO_FAILURE_KILLED;
+                           best->failure == CRASH;
 
     if (!has_crash && gain.without - gain.with > best->without - best->with) {
         *best = gain;
@@ -141,8 +142,13 @@ static bool measure_step(struct advice *advice, const struct hazard_report *plan
     const struct stats_difference bytes =
         advise_compare(&advice->job, before->cells.of[NONE], step->row.cells.of[NONE])
             .costs[RUN_COST_BYTES];
+    const struct stats_difference lost =
+        advise_compare(&advice->job, advice->rows[ADVICE_AS_WRITTEN].cells.of[CRASH],
+                       step->row.cells.of[CRASH])
+            .costs[RUN_COST_LOST_WORK];
     bool has_gain = bytes.clear && bytes.mean < 0;
 
+    step->loses_more = lost.clear && lost.mean > NS_PER_S;
     step->bytes_without = has_gain ? bytes.baseline_mean : 0;
     step->bytes_with = has_gain ? bytes.baseline_mean + bytes.mean : 0;
     for (enum advice_gain_measure m = ADVICE_GAIN_DELAY; m <= ADVICE_GAIN_FAILED; m++) {

@@ -166,6 +166,10 @@ static void measure_and_choose(struct advice *advice)
 
 static void try_other_tunings(struct advice *advice)
 {
+    if (advice->n_tunings == 0) {
+        return;
+    }
+    advice->untuned[0] = '\0';
     for (uint32_t i = 1; i < advice->n_tunings && blames_tuning(advice); i++) {
         advice_select_tuning(advice, i);
         measure_and_choose(advice);
@@ -251,8 +255,9 @@ void advice_decide(struct advice *advice)
     advice_count_runs(advice);
     measure_and_choose(advice);
     try_other_tunings(advice);
-    while (advice_can_be_checked(advice) && advice_add_runs(advice)) {
+    while (advice_add_runs(advice)) {
         measure_and_choose(advice);
+        try_other_tunings(advice);
     }
     weigh_shown_rows(advice);
     // Options that were not measured must not be printed.

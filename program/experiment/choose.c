@@ -34,6 +34,15 @@ double choice_share(const struct choice_cell *cell, uint32_t count)
     return cell->runs > 0 ? (double)count / cell->runs : 0;
 }
 
+bool choice_rises_clearly(const struct choice_cell *a, uint32_t before, const struct choice_cell *b,
+                          uint32_t after)
+{
+    const double p = choice_share(a, before);
+    const double q = choice_share(b, after);
+
+    return q - p > 2 * sqrt(p * (1 - p) / fmax(1, a->runs) + q * (1 - q) / fmax(1, b->runs));
+}
+
 enum measure { FAILED, WRONG, SILENT, BAD };
 
 static double share_of(const struct choice_cell *cell, enum measure measure)
@@ -149,11 +158,11 @@ static void drop_worse_than_rejected(const struct table *table, const struct cho
         const double b = error_of(current->cells, n, BAD);
 
         if (is_left(row) && rise > SAME_SHARE + 2 * sqrt(a * a + b * b)) {
-            const bool fails_more =
+            const bool has_more_failures =
                 mean_of(row->cells, n, FAILED) > mean_of(current->cells, n, FAILED);
 
             drop(table, row, current, BAD,
-                 fails_more ? CHOICE_MORE_FAILURES : CHOICE_MORE_WRONG_OUTPUT);
+                 has_more_failures ? CHOICE_MORE_FAILURES : CHOICE_MORE_WRONG_OUTPUT);
         }
     }
 }
@@ -209,6 +218,30 @@ static bool has_less_delay(const struct choice_row *row, const struct choice_row
     return row->delay > 0 && row->delay < LESS_DELAY * other->delay;
 }
 
+// Under some type, by more than two standard errors.
+static bool fails_more(const struct choice_row *row, const struct choice_row *other,
+                       uint32_t n_cells)
+{
+    for (uint32_t i = 0; i < n_cells; i++) {
+        const struct choice_cell *a = &other->cells[i];
+        const struct choice_cell *b = &row->cells[i];
+
+        if (choice_rises_clearly(a, a->failed, b, b->failed)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// The mean over all types can hide the failures of one.
+static bool wins_tie(const struct choice_row *row, const struct choice_row *earlier,
+                     uint32_t n_cells)
+{
+    const bool is_worse = fails_more(row, earlier, n_cells);
+
+    return is_worse != fails_more(earlier, row, n_cells) ? !is_worse : has_less_delay(row, earlier);
+}
+
 static uint32_t take_cheap(const struct table *table)
 {
     double least_cost = HUGE_VAL;
@@ -220,7 +253,7 @@ static uint32_t take_cheap(const struct table *table)
     for (struct choice_row *row = table->rows; row < table->end; row++) {
         if (is_left(row) && row->cost > (1 + SAME_COST) * least_cost) {
             row->step = CHOICE_COSTS_MORE;
-        } else if (is_left(row) && (chosen == NULL || has_less_delay(row, chosen))) {
+        } else if (is_left(row) && (chosen == NULL || wins_tie(row, chosen, table->n_cells))) {
             chosen = row;
         }
     }

@@ -50,7 +50,7 @@ struct choice_row {
     const struct choice_cell *cells;
     double slowdown; // of the run without a failure, as a share of that of the current row
     double cost;     // positive; the caller decides what it measures
-    double delay;    // decides between equal costs; 0: the row's place alone does
+    double delay;    // decides between equal costs and failures; 0: the row's place does
     // Unlike the current row, it can finish with wrong output by a rule, whatever its runs show.
     bool risks_output;
     bool is_candidate;
@@ -65,6 +65,9 @@ void choice_count(struct choice_cell *cell, const struct run_observation *run,
                   bool accepts_duplicates);
 // The share of a cell's runs that a count of it makes up; 0 without runs.
 double choice_share(const struct choice_cell *cell, uint32_t count);
+// Whether the share of `after` in `b` exceeds that of `before` in `a` by two standard errors.
+bool choice_rises_clearly(const struct choice_cell *a, uint32_t before, const struct choice_cell *b,
+                          uint32_t after);
 // The shares of a row's cells; 0 without runs.
 struct choice_shares choice_mean(const struct choice_cell *cells, uint32_t n_cells);
 // Returns the row to take, or CHOICE_NONE if no candidate passes the first step. The rows are in

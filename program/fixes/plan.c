@@ -164,14 +164,14 @@ void proposal_build_plan(const struct proposal *proposal, const struct proposal_
 // --- what is measured ----------------------------------------------------------------------------
 
 struct advise_cells proposal_simulate(struct proposal *proposal,
-                                      const struct proposal_choice *choice, uint32_t runs,
-                                      unsigned types)
+                                      const struct proposal_choice *choice,
+                                      struct advise_variant variant, unsigned types)
 {
     struct hazard_report plan = {0};
 
     proposal_build_plan(proposal, choice, &plan);
-    const struct advise_cells cells = advise_simulate(
-        proposal->job, &(struct advise_variant){.plan = &plan, .runs = runs}, types);
+    variant.plan = &plan;
+    const struct advise_cells cells = advise_simulate(proposal->job, &variant, types);
 
     hazard_report_release(&plan);
     return cells;
@@ -180,7 +180,9 @@ struct advise_cells proposal_simulate(struct proposal *proposal,
 static const struct advise_cell *try_usual(struct proposal *proposal,
                                            const struct proposal_choice *choice, uint32_t runs)
 {
-    return proposal_simulate(proposal, choice, runs, ADVISE_ONLY(NONE)).of[NONE];
+    const struct advise_variant variant = {.runs = runs};
+
+    return proposal_simulate(proposal, choice, variant, ADVISE_ONLY(NONE)).of[NONE];
 }
 
 static double slowdown_of(struct proposal *proposal, const struct proposal_choice *choice)

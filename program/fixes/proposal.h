@@ -42,10 +42,10 @@ void proposal_release(struct proposal *proposal);
 // Replaces `plan` by that of a choice.
 void proposal_build_plan(const struct proposal *proposal, const struct proposal_choice *choice,
                          struct hazard_report *plan);
-// Simulates a choice under a set of failure types.
+// Simulates a variant with the plan of a choice, under a set of failure types.
 struct advise_cells proposal_simulate(struct proposal *proposal,
-                                      const struct proposal_choice *choice, uint32_t runs,
-                                      unsigned types);
+                                      const struct proposal_choice *choice,
+                                      struct advise_variant variant, unsigned types);
 // The context in which all proposed fixes count as applied.
 struct hazard_context proposal_context(const struct proposal *proposal);
 // The number of fixes in a plan. Tuned values are none.

@@ -174,6 +174,22 @@ static void less_delay_decides_between_equal_costs(void **state)
     assert_int_equal(t.rows[0].step, CHOICE_EQUALLY_GOOD);
 }
 
+static void the_failures_of_one_type_decide_before_the_delay(void **state)
+{
+    struct table t = {0};
+
+    (void)state;
+    add(&t, 0, 0, 100)->delay = 100;
+    add(&t, 0, 0, 101)->delay = 200;
+    add(&t, 0, 0, 200);
+    t.cells[0][1].failed = 2;
+    assert_u64(decide(&t), 0);
+    t.cells[0][1].failed = 6; // one point of the mean
+    assert_u64(decide(&t), 1);
+    t.rows[1].cost = 106;
+    assert_u64(decide(&t), 0);
+}
+
 static void close_costs_go_by_preference(void **state)
 {
     struct table t = {0};
@@ -271,6 +287,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(the_owner_decides_on_over_five_points_or_a_fifth_of_the_cost),
         cmocka_unit_test(less_lost_work_does_not_pay_for_wrong_output_without_a_current_row),
         cmocka_unit_test(less_delay_decides_between_equal_costs),
+        cmocka_unit_test(the_failures_of_one_type_decide_before_the_delay),
         cmocka_unit_test(close_costs_go_by_preference),
         cmocka_unit_test(nothing_is_chosen_without_a_harmless_candidate),
         cmocka_unit_test(accepted_duplicates_do_not_excuse_missing_rows),

@@ -177,6 +177,16 @@ static void describe_cause(const struct run_outcomes *outcomes, bool is_wrong,
     }
 }
 
+static bool has_blocker(const struct advice *advice)
+{
+    for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
+        if (advice_is_blocking(advice, &advice->risks.findings[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void describe_remaining_failures(const struct advice *advice, struct util_text *text)
 {
     const unsigned types = advice_find_types(advice, advice->chosen, ADVICE_FAILED, 0);
@@ -186,7 +196,11 @@ static void describe_remaining_failures(const struct advice *advice, struct util
     if (types == 0) {
         const bool has_failed = advice_find_types(advice, ADVICE_AS_WRITTEN, ADVICE_FAILED, 0) != 0;
 
-        util_text_add(text, has_failed ? " With these options, no run fails." : "");
+        util_text_add(text, !has_failed ? ""
+                            : has_blocker(advice)
+                                ? " With these options, no simulated run fails, but the problem "
+                                  "below remains."
+                                : " With these options, no run fails.");
         return;
     }
     const double share = advice_share(advice, advice->chosen, worst, ADVICE_FAILED);

@@ -64,6 +64,8 @@ static void add_verdict(const struct advice *advice, struct document *document)
     if (input->config != NULL) {
         util_text_add(&text, " The scenario's config-file must be the file of --config.");
     }
+    util_text_add(&text, " Store a baseline with `recoup bless JOB --why TEXT`; CI then runs "
+                         "`recoup check JOB`.");
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "CI", &text);
 }
 

@@ -18,16 +18,6 @@
 
 // --- what gets worse -----------------------------------------------------------------------------
 
-// By more than two standard errors.
-static bool rises_clearly(const struct choice_cell *a, uint32_t before, const struct choice_cell *b,
-                          uint32_t after)
-{
-    const double p = choice_share(a, before);
-    const double q = choice_share(b, after);
-
-    return q - p > 2 * sqrt(p * (1 - p) / fmax(1, a->runs) + q * (1 - q) / fmax(1, b->runs));
-}
-
 static bool costs_more(const struct advice *advice, enum scenario_failure_type type,
                        enum run_cost cost)
 {
@@ -54,12 +44,12 @@ bool advice_gets_worse(const struct advice *advice, enum scenario_failure_type t
     if (!advice_has_type(advice, type)) {
         return false;
     }
-    if (rises_clearly(a, a->failed, b, b->failed) ||
-        (!advice_accepts_duplicates(advice) && rises_clearly(a, a->silent, b, b->silent))) {
+    if (choice_rises_clearly(a, a->failed, b, b->failed) ||
+        (!advice_accepts_duplicates(advice) && choice_rises_clearly(a, a->silent, b, b->silent))) {
         return true;
     }
     // A job that fails early costs less than one that goes on, but has no result.
-    return !rises_clearly(b, b->failed, a, a->failed) &&
+    return !choice_rises_clearly(b, b->failed, a, a->failed) &&
            (advice_adds_delay(advice, type) || costs_more(advice, type, RUN_COST_LOST_WORK));
 }
 
@@ -289,14 +279,14 @@ static void add_bound(const struct advice *advice, struct document *document)
         for (size_t i = 0; shows_line(advice, type) && i < 2; i++) {
             const struct choice_cell *cell = &advice->rows[ids[i]].counts[type];
 
-            if (cell->silent == 0 && cell->runs > 0) {
+            if (cell->silent == 0 && cell->runs > cell->failed) {
                 bound = fmax(bound, 1 - pow(0.05, 1.0 / cell->runs));
             }
         }
     }
     if (bound > 0 && hazard_can_duplicate(&advice->job.context.job) &&
-        advice->job.scenario.unsimulated_damage == NULL) {
-        util_text_format(&text, "Wrong output was not seen, but may be up to %s (95%% confidence).",
+        advice->job.scenario.unsimulated_damage == NULL && !advice_is_wrong_anyway(advice)) {
+        util_text_format(&text, "Under \"Finished wrong\", this may be up to %s (95%% confidence).",
                          advice_percent(bound).text);
     }
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "0%", &text);

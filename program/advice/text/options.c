@@ -15,14 +15,28 @@ static bool gains(const struct advice_step *step, enum advice_gain_measure measu
     return step->gains[measure].measure == measure;
 }
 
-static const char *title_of(const struct advice_step *step)
+// The most important measure in which a step gains, or ADVICE_GAIN_NONE.
+static enum advice_gain_measure purpose_of(const struct advice_step *step)
 {
-    return step->only_tunes                        ? "tune the settings"
-           : gains(step, ADVICE_GAIN_FAILED)       ? "keep the job running"
-           : gains(step, ADVICE_GAIN_WRONG_OUTPUT) ? "protect the output"
-           : gains(step, ADVICE_GAIN_LOST_WORK)    ? "keep finished work"
-           : gains(step, ADVICE_GAIN_DELAY)        ? "recover sooner"
-                                                   : "guard against rare failures";
+    enum advice_gain_measure measure = ADVICE_GAIN_FAILED;
+
+    while (measure > ADVICE_GAIN_NONE && !gains(step, measure)) {
+        measure--;
+    }
+    return measure;
+}
+
+static const char *title_of(const struct advice *advice, const struct advice_step *step)
+{
+    static const char *const titles[][2] = {
+        [ADVICE_GAIN_NONE] = {"guard against rare failures", "guard against more of them"},
+        [ADVICE_GAIN_DELAY] = {"recover sooner", "recover sooner still"},
+        [ADVICE_GAIN_LOST_WORK] = {"keep finished work", "keep more finished work"},
+        [ADVICE_GAIN_WRONG_OUTPUT] = {"protect the output", "protect the output further"},
+        [ADVICE_GAIN_FAILED] = {"keep the job running", "prevent more failures"}};
+    const bool repeats = step > advice->steps && purpose_of(step - 1) == purpose_of(step);
+
+    return step->only_tunes ? "tune the settings" : titles[purpose_of(step)][repeats];
 }
 
 static void describe_share(const struct advice_gain *gain, const char *verb, struct util_text *text)
@@ -40,6 +54,20 @@ static void describe_cost(const struct advice_gain *gain, const char *lead, stru
     util_text_format(text, "%s %s %s, instead of %s.", lead, advice_amount(unit, gain->with).text,
                      scenario_failure_occasion(gain->failure).text,
                      advice_number(gain->without / unit.size).text);
+}
+
+// A job that no longer fails can lose more work. The table shows that only for the last step.
+static void describe_setback(const struct advice *advice, const struct advice_step *step,
+                             struct util_text *text)
+{
+    const enum scenario_failure_type crash = SCENARIO_FAILURE_KILLED;
+    const struct advice_row *written = &advice->rows[ADVICE_AS_WRITTEN];
+    const struct advice_gain loss = {NULL, ADVICE_GAIN_LOST_WORK, crash, step->row.lost_ns[crash],
+                                     written->lost_ns[crash]};
+
+    if (step->loses_more && step + 1 < advice->steps + advice->n_steps) {
+        describe_cost(&loss, "If you stop here, the job loses", advice_work_unit(advice), text);
+    }
 }
 
 static void describe_gains(const struct advice *advice, const struct advice_step *step,
@@ -70,6 +98,7 @@ static void describe_gains(const struct advice *advice, const struct advice_step
         util_text_format(text, "A run logs %s", util_size(size, (uint64_t)step->bytes_with));
         util_text_format(text, " instead of %s.", util_size(size, (uint64_t)step->bytes_without));
     }
+    describe_setback(advice, step, text);
 }
 
 static void describe_step(const struct advice *advice, uint32_t index, char separator,
@@ -79,7 +108,7 @@ static void describe_step(const struct advice *advice, uint32_t index, char sepa
 
     describe_gains(advice, &advice->steps[index], &gain);
     util_text_format(text, "Step %" PRIu32 " of %" PRIu32 ": %s.%c%s", index + 1, advice->n_steps,
-                     title_of(&advice->steps[index]), separator, util_text_string(&gain));
+                     title_of(advice, &advice->steps[index]), separator, util_text_string(&gain));
     util_text_release(&gain);
 }
 
@@ -120,7 +149,7 @@ void advice_steps_json(const struct advice *advice, struct util_json *json)
 
         describe_gains(advice, step, &gain);
         util_json_object(json);
-        util_json_put_string(json, "title", title_of(step));
+        util_json_put_string(json, "title", title_of(advice, step));
         util_json_put_string(json, "gain", util_text_string(&gain));
         advice_cells_json(advice, &step->row, json);
         util_json_end_object(json);

@@ -379,7 +379,7 @@ static void nothing_guards_a_recovery_that_is_off(void **state)
                   "restart-strategy.type: exponential-delay\n");
     support_write(support_file(job, "short.yaml"),
                   "version: 1\nname: short\nprofile: flink-1.20\n"
-                  "job: {stages: [{name: only, parallelism: 1, duration: 5 s}]}\n"
+                  "job: {stages: [{name: only, parallelism: 1, duration: 20 s}]}\n"
                   "cluster: {workers: 1, slots: 1}\n");
     json_t *answer =
         call_json(CALL("advise", "--no-tune", "--config", path, job, "--format", "json"));
