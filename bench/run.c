@@ -16,6 +16,7 @@
 #include "bench/bench.h"
 
 #include "loader/scenario.h"
+#include "loader/storage_profiles.h"
 #include "models/run.h"
 #include "sim/time_units.h"
 
@@ -75,7 +76,7 @@ static void build(struct world *b, uint32_t subtasks, uint32_t workers)
     c->cluster.slots = 8;
     c->master.standby = true;
     c->ha.kind = MODEL_HA_FIXED;
-    c->storage.kind = MODEL_STORAGE_HDFS;
+    c->storage.traits = scenario_storage_profile(MODEL_STORAGE_HDFS)->storage.traits;
     c->storage.durable_at = RECOUP_DURABLE_AT_FLUSH;
     c->timeouts = (struct model_timeouts){.heartbeat_interval_ns = 10 * NS_PER_S,
                                           .heartbeat_timeout_ns = 50 * NS_PER_S,

@@ -23,7 +23,7 @@ struct model_bitset {
 };
 
 // An empty set over 0 .. size - 1. Returns 0 or SIM_ENOMEM.
-int bitset_init(struct model_bitset *set, struct sim_arena *arena, uint32_t size);
+[[nodiscard]] int bitset_init(struct model_bitset *set, struct sim_arena *arena, uint32_t size);
 void bitset_add(struct model_bitset *set, uint32_t member);    // no-op when it is in
 void bitset_remove(struct model_bitset *set, uint32_t member); // no-op when it is not in
 void bitset_clear(struct model_bitset *set);

@@ -266,14 +266,32 @@ enum model_storage_op {
     MODEL_STORAGE_OPS
 };
 
-enum model_storage_kind {
-    MODEL_STORAGE_IDEAL,
-    MODEL_STORAGE_HDFS,
-    MODEL_STORAGE_S3,
-    MODEL_STORAGE_GCS,
-    MODEL_STORAGE_POSIX,
-    MODEL_STORAGE_NFS,
-    MODEL_STORAGE_KINDS
+// X(kind, name). Each has a profile in the loader. The model reads only what that profile sets.
+#define MODEL_STORAGES(X)                                                                          \
+    X(IDEAL, "ideal") X(HDFS, "hdfs") X(S3, "s3") X(GCS, "gcs") X(POSIX, "posix") X(NFS, "nfs")
+
+#define MODEL_STORAGE_KIND(kind, name) MODEL_STORAGE_##kind,
+enum model_storage_kind { MODEL_STORAGES(MODEL_STORAGE_KIND) MODEL_STORAGE_KINDS };
+#undef MODEL_STORAGE_KIND
+
+// Where written data waits on the writer's host, and is lost with its power.
+enum model_storage_cache {
+    MODEL_CACHE_NONE,
+    MODEL_CACHE_PAGES, // of a local disk; an append survives its process
+    MODEL_CACHE_CLIENT // of a mount; a flush survives its process, and a close its host
+};
+
+// What distinguishes the kinds of storage, and no scenario can change.
+struct model_storage_traits {
+    enum model_storage_cache cache;
+    bool is_object_store; // a file exists only once it is closed
+    bool refuses_taken_name; // a close fails if another writer has made that object meanwhile
+    bool is_streamed;        // the client buffers appends, and reads a file as one stream
+    uint8_t extra_requests[MODEL_STORAGE_OPS]; // that the server receives after the first
+    uint8_t new_directory_requests;            // added to the first mkdir
+    uint8_t empty_directory_requests;          // and to each one before the first file exists
+    uint64_t part_bytes;      // a larger object is uploaded in parts; 0: never
+    int64_t lease_renewal_ns; // between requests while a file is open; 0: none
 };
 
 // What an operation needs from a metadata server, such as the NameNode. A write includes a read.
@@ -309,7 +327,8 @@ static inline enum recoup_durable_at model_durable_at(int64_t index)
 }
 
 struct model_storage {
-    enum model_storage_kind kind; // semantics of namespace and crash
+    enum model_storage_kind kind;
+    struct model_storage_traits traits;
     enum recoup_durable_at durable_at;
     struct model_storage_client client;
     struct sim_law latency[MODEL_STORAGE_OPS];

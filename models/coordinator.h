@@ -75,7 +75,7 @@ struct model_coordinators {
     size_t content_size;
 };
 
-int coordinators_init(struct model_world *w);
+[[nodiscard]] int coordinators_init(struct model_world *w);
 void coordinators_fresh(
     struct model_world *w); // a new master: every coordinator starts with all splits
 // TAKE_SNAPSHOT: captures the state now and schedules its delivery; it fails when a split that is
@@ -103,7 +103,7 @@ static inline bool coordinator_has_splits(const struct model_coordinator_state *
 // --- who holds which split (enumerator.c) --------------------------------------------------------
 
 // Allocates the enumerator of a source. 0 or SIM_ENOMEM.
-int enumerator_init(struct model_world *w, struct model_coordinator_state *c);
+[[nodiscard]] int enumerator_init(struct model_world *w, struct model_coordinator_state *c);
 // Puts all splits into the pool, and starts a new history.
 void enumerator_clear(struct model_world *w, struct model_coordinator_state *c);
 // Assigns the range in `change` to its subtask, and fills in `older_held`. Returns its position

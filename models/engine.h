@@ -47,7 +47,8 @@ struct recoup_config engine_config(struct model_world *w, uint32_t incarnation,
                                    struct recoup_graph *graph);
 
 // Calls recoup_create() for a master, and returns its code.
-int engine_create(struct model_world *w, uint32_t incarnation, struct recoup_job **job);
+[[nodiscard]] int engine_create(struct model_world *w, uint32_t incarnation,
+                                struct recoup_job **job);
 // Calls recoup_step(), and again if an allocation was made to fail. Returns false, with w->error
 // set, if the simulation itself is out of memory.
 bool engine_step(struct model_world *w, struct recoup_job *job, const struct recoup_event *event,

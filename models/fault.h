@@ -59,15 +59,15 @@ struct model_faults {
 // Wakes the faults of a run without faults that is gone on with as one with faults: the world's
 // options and config are those of the latter. Nothing has struck yet. 0, SIM_ENOMEM, or SIM_ELIMIT
 // when a fault should have struck before now.
-int faults_wake(struct model_world *w);
+[[nodiscard]] int faults_wake(struct model_world *w);
 
 // The same world, still asleep, is that of another run now, whose faults strike at other times; the
 // first of them is looked for. Returns as faults_wake.
-int faults_plan(struct model_world *w);
+[[nodiscard]] int faults_plan(struct model_world *w);
 
 // Schedules faults by time and by law. 0, SIM_ENOMEM, or SIM_EINVAL for a fault that the loader
 // should have refused (a share of an unknown makespan, a missing TaskManager).
-int faults_init(struct model_world *w);
+[[nodiscard]] int faults_init(struct model_world *w);
 
 void faults_event(struct model_world *w, uint32_t fault, uint64_t arg); // MODEL_EVENT_FAULT
 // The entity of MODEL_EVENT_GRACE_END.

@@ -84,7 +84,7 @@ struct model_heap {
 struct model_world;
 
 // Sets the accounts up. Returns 0 or SIM_ENOMEM.
-int heap_init(struct model_world *w);
+[[nodiscard]] int heap_init(struct model_world *w);
 // A new master starts with an empty heap.
 void heap_master_starts(struct model_world *w);
 // The master is about to step this event. Returns false if it runs out of heap, and the job ends.

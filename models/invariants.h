@@ -53,7 +53,7 @@ struct model_invariant_state {
     struct model_invariant_private *own; // shadow state of the checkers; NULL when off
 };
 
-int invariants_init(struct model_world *w);
+[[nodiscard]] int invariants_init(struct model_world *w);
 // The memory of theirs that holds nothing now: up to three ranges; returns their number.
 struct sim_arena_idle;
 uint32_t invariants_idle(const struct model_world *w, struct sim_arena_idle *idle);

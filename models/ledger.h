@@ -37,7 +37,7 @@ struct model_ledger {
 };
 
 // Starts the ledgers of work, of outages and of protection. 0 or SIM_ENOMEM.
-int ledger_init(struct model_world *w);
+[[nodiscard]] int ledger_init(struct model_world *w);
 
 // The attempt is sent to its worker: counts it. A master that dies right then has not got so
 // far.

@@ -90,6 +90,7 @@ struct model_master_state {
     uint32_t n_answers; // to questions about adoption
 };
 
+[[nodiscard]]
 int master_init(struct model_world *w); // the first master, leading and started at time 0
 
 // Faults. A killed master is gone now; a terminated one stops in order within its grace.
@@ -115,7 +116,7 @@ void master_start(struct model_world *w); // the job is loaded
 void master_exits(struct model_world *w);
 uint32_t master_decide_parallelism(struct model_world *w, uint32_t stage);
 bool master_pads(const struct model_world *w); // records get the length of Flink's
-int master_pad(struct model_world *w);
+[[nodiscard]] int master_pad(struct model_world *w);
 // After the job's end: writes the waiting events, for at most timeouts.store_stop_ns.
 void master_drain(struct model_world *w);
 

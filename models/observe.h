@@ -145,8 +145,9 @@ void observe_begin(const struct model_observer *observer, uint64_t events);
 // world_dispatch for an observed run.
 void observe_dispatch(struct model_world *w, const struct sim_event *event);
 // Calls recoup_step() at the current time and shows the step to the observer, if there is one.
-int observe_library_step(struct model_world *w, struct recoup_job *job,
-                         const struct recoup_event *event, struct recoup_update *update);
+[[nodiscard]] int observe_library_step(struct model_world *w, struct recoup_job *job,
+                                       const struct recoup_event *event,
+                                       struct recoup_update *update);
 void observe_draw(struct model_world *w, uint32_t stream, uint64_t entity, uint64_t n,
                   int64_t value);
 void observe_loss(struct model_world *w, uint32_t attempt, enum model_cause cause, bool regained);

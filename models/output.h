@@ -25,7 +25,7 @@ struct model_table {
 };
 
 // Allocates the state if the job has a committer or a direct writer. Returns 0 or SIM_ENOMEM.
-int output_init(struct model_world *w);
+[[nodiscard]] int output_init(struct model_world *w);
 // An attempt of a committer stage has started, and makes the files of its writers visible.
 void output_commit(struct model_world *w, uint32_t attempt);
 // An attempt of a stage with `appends_once` has started, or with `is_complete` the whole stage has

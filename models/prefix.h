@@ -41,7 +41,7 @@ struct model_prefix {
 
 // Saves the world, whose library's job is part of it, in its arena. 0 or SIM_ENOMEM, which leaves
 // the run as it was.
-int world_save(struct model_world *w);
+[[nodiscard]] int world_save(struct model_world *w);
 // The world as it was saved, at its old address, for a run with these options; `config` is that of
 // the save, but for its faults and unused options (tracked.h). NULL when none is saved.
 struct model_world *world_restore(struct model_world *saved, struct sim_arena *arena,
@@ -51,7 +51,7 @@ struct model_world *world_restore(struct model_world *saved, struct sim_arena *a
 // --- for models/ alone ---------------------------------------------------------------------------
 
 // A run begins whose world is to be saved. 0 or SIM_ENOMEM.
-int prefix_begin(struct model_world *w);
+[[nodiscard]] int prefix_begin(struct model_world *w);
 // Whether the faults of such a run sleep at first.
 bool prefix_sleeps(const struct model_run_options *options);
 // A sleeping fault would strike at this time: the world is to be saved before it.

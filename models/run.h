@@ -57,14 +57,16 @@ struct model_run_options {
 // SIM_ENOMEM, SIM_EINVAL (a config that the loader should have refused) or SIM_EINTERRUPTED; the
 // result is then empty. A fault at a share of the makespan with faultless_makespan_ns = 0 is
 // SIM_EINVAL.
-int model_run(const struct model_config *config, const struct model_run_options *options,
-              struct sim_arena *arena, struct model_result *result);
+[[nodiscard]] int model_run(const struct model_config *config,
+                            const struct model_run_options *options, struct sim_arena *arena,
+                            struct model_result *result);
 
 // The run with its faults, after its twin, whose result, released by this, is in `result`: the
 // twin's makespan is the one that the faults count by, and what its invariants found and no policy
 // explains is among the findings of the run. Returns model_run's codes.
-int model_run_beside(const struct model_config *config, const struct model_run_options *options,
-                     struct sim_arena *arena, struct model_result *result);
+[[nodiscard]] int model_run_beside(const struct model_config *config,
+                                   const struct model_run_options *options, struct sim_arena *arena,
+                                   struct model_result *result);
 
 #define MODEL_MAKESPAN_UNKNOWN (-1)
 
@@ -74,9 +76,9 @@ int model_run_beside(const struct model_config *config, const struct model_run_o
 // not come to its end (shares of the makespan are then shares of the time it was given). What an
 // invariant finds in the run without faults, and no policy explains, is among the findings of
 // `result`, too.
-int model_run_pair(const struct model_config *config, const struct model_run_options *options,
-                   struct sim_arena *arena, struct model_result *result,
-                   int64_t *faultless_makespan_ns);
+[[nodiscard]] int model_run_pair(const struct model_config *config,
+                                 const struct model_run_options *options, struct sim_arena *arena,
+                                 struct model_result *result, int64_t *faultless_makespan_ns);
 
 // The bytes that a pair of runs needs for its slots alone, including the saved state.
 // model_run_pair fails at once if they exceed the arena's limit.

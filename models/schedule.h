@@ -21,7 +21,7 @@ struct model_schedule {
     bool has_taken_back; // a finished subtask, since the last schedule_recompute
 };
 
-int schedule_init(struct model_world *w);
+[[nodiscard]] int schedule_init(struct model_world *w);
 void schedule_worker_usable(struct model_world *w,
                             uint32_t worker); // all its unoccupied slots may be used
 void schedule_worker_gone(struct model_world *w, uint32_t worker); // none may be used

@@ -18,7 +18,7 @@ struct model_shuffle {
 };
 
 // Finds the edges that share an output. It needs the master's stage_specs. 0 or SIM_ENOMEM.
-int shuffle_init(struct model_world *w);
+[[nodiscard]] int shuffle_init(struct model_world *w);
 // Notes the outputs that the master has released. Call it while its library still exists.
 void shuffle_master_dies(struct model_world *w);
 // Before a master's first report, drops each partition with a released output that it needs again.

@@ -36,7 +36,7 @@ struct model_result;
 
 #include "models/storage_state.h"
 
-int storage_init(struct model_world *w);
+[[nodiscard]] int storage_init(struct model_world *w);
 
 // The master of `incarnation` issues the I/O operation `action`, none other being under way. Draws
 // its latency (base + bytes / bandwidth) and schedules IO_DONE. Faults by operation are counted

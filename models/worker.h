@@ -101,6 +101,7 @@ struct model_workers {
     uint32_t report_capacity;
 };
 
+[[nodiscard]]
 int workers_init(struct model_world *w); // all alive, connected to incarnation 1, slots free
 
 // --- the process (worker.c)

@@ -52,10 +52,10 @@ static inline bool recoup__adopt_due(const struct recoup_job *job)
     return job->adoption_due && job->n_withdrawn > 0 && job->phase == RECOUP_PHASE_RUNNING;
 }
 // Asks. RECOUP_ENOMEM changes nothing.
-int recoup__adopt_ask(struct recoup_job *job);
+[[nodiscard]] int recoup__adopt_ask(struct recoup_job *job);
 
 // The host's answer.
-int recoup__job_adoption(struct recoup_job *job, const struct recoup_event *event,
-                         uint64_t *sequence);
+[[nodiscard]] int recoup__job_adoption(struct recoup_job *job, const struct recoup_event *event,
+                                       uint64_t *sequence);
 
 #endif

@@ -37,7 +37,8 @@ struct recoup__closure {
     unsigned flags;
 };
 
-int recoup__closure_init(struct recoup__closure *closure, struct recoup__state *state);
+[[nodiscard]] int recoup__closure_init(struct recoup__closure *closure,
+                                       struct recoup__state *state);
 void recoup__closure_release(struct recoup__closure *closure);
 
 // Starts an empty set. The marks of the last one must have been cleared.

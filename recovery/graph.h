@@ -37,8 +37,8 @@ struct recoup__graph {
 // Copies and checks `spec`. RECOUP_EINVAL: an edge that does not lead from a lower to a higher
 // stage, two edges of one pair, a stage without subtasks, a coordinator of no stage, or a limit
 // exceeded.
-int recoup__graph_init(struct recoup__graph *graph, struct recoup__memory *memory,
-                       const struct recoup_graph *spec);
+[[nodiscard]] int recoup__graph_init(struct recoup__graph *graph, struct recoup__memory *memory,
+                                     const struct recoup_graph *spec);
 void recoup__graph_release(struct recoup__graph *graph, struct recoup__memory *memory);
 // What is wrong with `spec`, in a sentence; NULL: nothing but, perhaps, two edges of one pair.
 const char *recoup__graph_wrong(const struct recoup_graph *spec);

@@ -43,7 +43,7 @@ void recoup__job_corrupt_reports(struct recoup_job *job, bool times_out, bool fa
 // Of the resets that are not confirmed yet the last one takes in those that it would have met in
 // Flink, which restarts them together and writes one record: those with a reader in common. Beyond
 // `apart_max` of them it takes in all. RECOUP_ENOMEM: some may have been joined.
-int recoup__job_join_resets(struct recoup_job *job, uint32_t apart_max);
+[[nodiscard]] int recoup__job_join_resets(struct recoup_job *job, uint32_t apart_max);
 
 // Whether a reset waits to be confirmed, under its own id.
 bool recoup__job_awaits_reset(const struct recoup_job *job, uint32_t id);

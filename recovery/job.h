@@ -130,8 +130,8 @@ bool recoup__job_records(const struct recoup_job *job);
 // master, which needs the partitions that the log names.
 bool recoup__job_awaits_restart(const struct recoup_job *job);
 // Writes a record, or drops it (number 0) while nothing can be recorded.
-int recoup__job_write(struct recoup_job *job, const struct recoup__record *record, unsigned flags,
-                      uint64_t *sequence);
+[[nodiscard]] int recoup__job_write(struct recoup_job *job, const struct recoup__record *record,
+                                    unsigned flags, uint64_t *sequence);
 // Fills in the FINISHED record of a finished or withdrawn subtask, without snapshots.
 void recoup__job_finish_record(const struct recoup_job *job, uint32_t stage, uint32_t subtask,
                                struct recoup__record *record);
@@ -151,44 +151,48 @@ bool recoup__job_answer_ok(const struct recoup_event *event);
 
 // reset.c: applies the set in job->closure, if it is not empty, and clears it, whatever happens.
 // With `confirm` the host is to answer. RECOUP_ENOMEM: the state is unchanged.
-int recoup__job_reset(struct recoup_job *job, bool confirm, uint64_t *sequence);
-int recoup__job_resets_done(struct recoup_job *job, uint32_t id, uint64_t *sequence);
-int recoup__job_global_failure(struct recoup_job *job, uint64_t *sequence);
+[[nodiscard]] int recoup__job_reset(struct recoup_job *job, bool confirm, uint64_t *sequence);
+[[nodiscard]] int recoup__job_resets_done(struct recoup_job *job, uint32_t id, uint64_t *sequence);
+[[nodiscard]] int recoup__job_global_failure(struct recoup_job *job, uint64_t *sequence);
 void recoup__job_forget_resets(struct recoup_job *job);
 // Records that the ranges were taken back, in as many records as it takes. Room has been reserved
 // with recoup__job_reserve_reset. *sequence is the number of the last one.
-int recoup__job_reserve_reset(struct recoup_job *job, uint32_t n_ranges);
-int recoup__job_record_reset(struct recoup_job *job, const struct recoup_range *ranges,
-                             uint32_t n_ranges, unsigned flags, uint64_t *sequence);
+[[nodiscard]] int recoup__job_reserve_reset(struct recoup_job *job, uint32_t n_ranges);
+[[nodiscard]] int recoup__job_record_reset(struct recoup_job *job,
+                                           const struct recoup_range *ranges, uint32_t n_ranges,
+                                           unsigned flags, uint64_t *sequence);
 
 // running.c: events of normal running.
-int recoup__job_stage_initialized(struct recoup_job *job, const struct recoup_event *event,
-                                  uint64_t *sequence);
-int recoup__job_subtask_finished(struct recoup_job *job, const struct recoup_event *event,
-                                 uint64_t *sequence);
-int recoup__job_subtasks_failed(struct recoup_job *job, const struct recoup_event *event,
-                                uint64_t *sequence);
-int recoup__job_snapshot(struct recoup_job *job, const struct recoup_event *event);
+[[nodiscard]] int recoup__job_stage_initialized(struct recoup_job *job,
+                                                const struct recoup_event *event,
+                                                uint64_t *sequence);
+[[nodiscard]] int recoup__job_subtask_finished(struct recoup_job *job,
+                                               const struct recoup_event *event,
+                                               uint64_t *sequence);
+[[nodiscard]] int recoup__job_subtasks_failed(struct recoup_job *job,
+                                              const struct recoup_event *event, uint64_t *sequence);
+[[nodiscard]] int recoup__job_snapshot(struct recoup_job *job, const struct recoup_event *event);
 void recoup__job_worker_lost(struct recoup_job *job, uint32_t worker);
 // Resets the producers of all lost partitions that are needed, with all that follows.
-int recoup__job_reset_missing(struct recoup_job *job, uint64_t *sequence);
-int recoup__job_partition_lost(struct recoup_job *job, const struct recoup_partition *partition,
-                               uint64_t *sequence);
+[[nodiscard]] int recoup__job_reset_missing(struct recoup_job *job, uint64_t *sequence);
+[[nodiscard]] int recoup__job_partition_lost(struct recoup_job *job,
+                                             const struct recoup_partition *partition,
+                                             uint64_t *sequence);
 
 // Starts the picture of the log, if there is none yet.
-int recoup__job_begin_replay(struct recoup_job *job);
+[[nodiscard]] int recoup__job_begin_replay(struct recoup_job *job);
 
 // apply.c: from the picture of the log to the state.
-int recoup__job_apply(struct recoup_job *job);
-int recoup__job_coordinator_resets(struct recoup_job *job);
+[[nodiscard]] int recoup__job_apply(struct recoup_job *job);
+[[nodiscard]] int recoup__job_coordinator_resets(struct recoup_job *job);
 
 // reconcile.c: the wait for partitions (specification 4.7).
-int recoup__job_report(struct recoup_job *job, uint32_t worker,
-                       const struct recoup_partition *partitions, uint32_t n);
-int recoup__job_classify(struct recoup_job *job);
-int recoup__job_conclude(struct recoup_job *job);
-int recoup__job_missing(struct recoup_job *job);
-int recoup__job_log_resets(struct recoup_job *job);
+[[nodiscard]] int recoup__job_report(struct recoup_job *job, uint32_t worker,
+                                     const struct recoup_partition *partitions, uint32_t n);
+[[nodiscard]] int recoup__job_classify(struct recoup_job *job);
+[[nodiscard]] int recoup__job_conclude(struct recoup_job *job);
+[[nodiscard]] int recoup__job_missing(struct recoup_job *job);
+[[nodiscard]] int recoup__job_log_resets(struct recoup_job *job);
 // A worker is lost before RUNNING: what it reported does not count.
 void recoup__job_forget_worker(struct recoup_job *job, uint32_t worker);
 void recoup__job_forget_partition(struct recoup_job *job, const struct recoup_partition *partition);
@@ -197,12 +201,12 @@ int64_t recoup__job_wait_deadline(const struct recoup_job *job);
 
 // recover.c: the sequence of works.
 // Does what recovery can do now. RECOUP_ENOMEM: the rest is tried again later.
-int recoup__job_continue(struct recoup_job *job);
+[[nodiscard]] int recoup__job_continue(struct recoup_job *job);
 // The store has opened, or failed to.
 void recoup__job_opened(struct recoup_job *job);
 
 // checkpoint.c: see the callbacks of store.h.
-int recoup__job_checkpoint(void *context, bool first, bool *done);
+[[nodiscard]] int recoup__job_checkpoint(void *context, bool first, bool *done);
 uint64_t recoup__job_state_bytes(void *context);
 // True while a finish that is recorded now stands behind the boundary of a checkpoint under way.
 bool recoup__job_behind_boundary(const struct recoup_job *job);

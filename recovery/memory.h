@@ -87,7 +87,7 @@ void recoup__release(struct recoup__memory *memory, void *pointer, size_t size);
 // least doubling it; keeps the contents, does not zero the rest. *items may be NULL with *capacity
 // 0. Returns 0, RECOUP_ENOMEM (nothing has changed) or RECOUP_ELIMIT if need * size is more than
 // SIZE_MAX / 2.
-int recoup__grow(struct recoup__memory *memory, void **items, uint32_t *capacity, size_t size,
-                 uint32_t need);
+[[nodiscard]] int recoup__grow(struct recoup__memory *memory, void **items, uint32_t *capacity,
+                               size_t size, uint32_t need);
 
 #endif

@@ -15,6 +15,6 @@
 
 // Pads the log that the job will write; between recoup_create() and START. Does nothing while
 // recovery is disabled. RECOUP_ENOMEM; RECOUP_EMISUSE after START.
-int recoup__job_pad(struct recoup_job *job, const struct recoup__padding *padding);
+[[nodiscard]] int recoup__job_pad(struct recoup_job *job, const struct recoup__padding *padding);
 
 #endif

@@ -29,8 +29,8 @@ void recoup__payloads_release(struct recoup__payloads *payloads);
 
 // Copies `size` bytes, at most RECOUP_PAYLOAD_MAX, and gives them a handle; size 0 gives handle 0.
 // Returns 0 or RECOUP_ENOMEM, which changes nothing.
-int recoup__payloads_add(struct recoup__payloads *payloads, const void *data, uint32_t size,
-                         uint32_t *handle);
+[[nodiscard]] int recoup__payloads_add(struct recoup__payloads *payloads, const void *data,
+                                       uint32_t size, uint32_t *handle);
 
 // Frees the payload of `handle`; handle 0 is accepted.
 void recoup__payloads_remove(struct recoup__payloads *payloads, uint32_t handle);

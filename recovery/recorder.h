@@ -57,14 +57,16 @@ struct recoup_recorder {
 // Starts a recording of a job that is created with the same `config` (whose allocator is used).
 // Returns 0, RECOUP_EINVAL, RECOUP_ENOMEM or the callback's error; the recorder is then unusable,
 // but may be stepped and released.
-int recoup_recorder_init(struct recoup_recorder *recorder, const struct recoup_config *config,
-                         recoup_recorder_write *write, void *context);
+RECOUP_NODISCARD int recoup_recorder_init(struct recoup_recorder *recorder,
+                                          const struct recoup_config *config,
+                                          recoup_recorder_write *write, void *context);
 void recoup_recorder_release(struct recoup_recorder *recorder); // accepts a zeroed one
 
 // recoup_step(), recorded. Returns what recoup_step() returns. An event that is rejected because of
 // a NULL pointer is not recorded.
-int recoup_recorder_step(struct recoup_recorder *recorder, struct recoup_job *job, int64_t now_ns,
-                         const struct recoup_event *event, struct recoup_update *update);
+RECOUP_NODISCARD int recoup_recorder_step(struct recoup_recorder *recorder, struct recoup_job *job,
+                                          int64_t now_ns, const struct recoup_event *event,
+                                          struct recoup_update *update);
 
 // A hash of everything that an update says, data included; the same on every machine.
 uint64_t recoup_update_hash(const struct recoup_update *update);
@@ -99,8 +101,10 @@ struct recoup_replayer;
 
 // Opens a recording (borrowed until destroy) and creates its job. Returns 0, or RECOUP_ECORRUPT,
 // RECOUP_EVERSION, RECOUP_ENOMEM; `out` says more in both cases.
-int recoup_replayer_create(const void *bytes, size_t size, const struct recoup_allocator *allocator,
-                           struct recoup_replayer **replayer, struct recoup_replay *out);
+RECOUP_NODISCARD int recoup_replayer_create(const void *bytes, size_t size,
+                                            const struct recoup_allocator *allocator,
+                                            struct recoup_replayer **replayer,
+                                            struct recoup_replay *out);
 void recoup_replayer_destroy(struct recoup_replayer *replayer); // accepts NULL
 
 // Steps the next event. True if there was one and it led where it had led (STEPPED).

@@ -55,10 +55,10 @@ void recoup__releases_release(struct recoup__releases *releases);
 void recoup__releases_clear(struct recoup__releases *releases);
 
 // Room for what one finish of `stage` may queue.
-int recoup__releases_reserve(struct recoup__releases *releases, uint32_t stage);
+[[nodiscard]] int recoup__releases_reserve(struct recoup__releases *releases, uint32_t stage);
 
 // Room for `n` ranges more.
-int recoup__releases_reserve_more(struct recoup__releases *releases, uint32_t n);
+[[nodiscard]] int recoup__releases_reserve_more(struct recoup__releases *releases, uint32_t n);
 
 // A finish, covered by recovery point `take`, has been applied to the state. Room must be reserved.
 void recoup__releases_finished(struct recoup__releases *releases, uint32_t stage, uint32_t subtask,
@@ -75,7 +75,7 @@ void recoup__releases_defer(struct recoup__releases *releases, uint32_t stage, u
 
 // Recovery is over: every partition that is tracked and not needed may go, where finishes of
 // earlier masters count (H34). RECOUP_ENOMEM changes nothing.
-int recoup__releases_recovered(struct recoup__releases *releases);
+[[nodiscard]] int recoup__releases_recovered(struct recoup__releases *releases);
 
 // Recovery point `take` is carried by event `carrier`.
 void recoup__releases_point(struct recoup__releases *releases, uint32_t take, uint64_t carrier);
@@ -90,7 +90,9 @@ bool recoup__releases_ready(const struct recoup__releases *releases);
 
 // Pushes at most one RELEASE action (room must be reserved) with what may go now, bounded by
 // RECOUP__RELEASE_MAX. RECOUP_ENOMEM changes nothing.
-int recoup__releases_drain_some(struct recoup__releases *releases, struct recoup__actions *actions);
+[[nodiscard]] int recoup__releases_drain_some(struct recoup__releases *releases,
+                                              struct recoup__actions *actions);
+[[nodiscard]]
 static inline int recoup__releases_drain(struct recoup__releases *releases,
                                          struct recoup__actions *actions)
 {

@@ -59,7 +59,7 @@ void recoup__repair_boundary(struct recoup_job *job, bool replaces);
 int64_t recoup__repair_deadline(const struct recoup_job *job);
 // Saves snapshots, persists the log, and with `is_timer` asks for new ones, as far as that is due.
 // Only with `is_on`. After RECOUP_ENOMEM, a later call does the rest.
-int recoup__repair_continue(struct recoup_job *job, bool is_timer);
+[[nodiscard]] int recoup__repair_continue(struct recoup_job *job, bool is_timer);
 
 // The greatest take for which the snapshots of a stage's coordinators are durable.
 uint32_t recoup__repair_durable_take(const struct recoup_job *job, uint32_t stage);

@@ -87,13 +87,14 @@ struct recoup__replay {
     uint64_t point_sequence;
 };
 
-int recoup__replay_init(struct recoup__replay *replay, struct recoup__state *state,
-                        bool first_finish);
+[[nodiscard]] int recoup__replay_init(struct recoup__replay *replay, struct recoup__state *state,
+                                      bool first_finish);
 void recoup__replay_release(struct recoup__replay *replay);
 
 // One record. RECOUP_ENOMEM changes nothing. RECOUP_EFOREIGN: the record does not fit the graph.
-int recoup__replay_record(struct recoup__replay *replay, const struct recoup__record *record,
-                          const struct recoup__position *position);
+[[nodiscard]] int recoup__replay_record(struct recoup__replay *replay,
+                                        const struct recoup__record *record,
+                                        const struct recoup__position *position);
 
 // A finish of this subtask, which may be none, probably comes soon: asks for its entry's memory.
 void recoup__replay_expect(const struct recoup__replay *replay, uint32_t stage, uint32_t subtask);

@@ -18,8 +18,8 @@ struct recoup__reports {
 };
 
 // Room for `n` more. RECOUP_EINVAL: too many; RECOUP_ENOMEM. Nothing reported is lost by either.
-int recoup__reports_reserve(struct recoup__reports *reports, struct recoup__memory *memory,
-                            uint32_t n);
+[[nodiscard]] int recoup__reports_reserve(struct recoup__reports *reports,
+                                          struct recoup__memory *memory, uint32_t n);
 // Appends one; room has been reserved.
 void recoup__reports_add(struct recoup__reports *reports, const struct recoup_partition *partition);
 

@@ -103,27 +103,28 @@ struct recoup__finish {
     bool recovered;
 };
 
-int recoup__state_init(struct recoup__state *state, struct recoup__memory *memory,
-                       const struct recoup__graph *graph);
+[[nodiscard]] int recoup__state_init(struct recoup__state *state, struct recoup__memory *memory,
+                                     const struct recoup__graph *graph);
 void recoup__state_release(struct recoup__state *state);
 
 // Back to "no stage initialized".
 void recoup__state_clear(struct recoup__state *state);
 
 // RECOUP_EINVAL if the plan does not allow `parallelism` for the stage, or it is out of range.
-int recoup__state_check_parallelism(const struct recoup__state *state, uint32_t stage,
-                                    uint32_t parallelism);
+[[nodiscard]] int recoup__state_check_parallelism(const struct recoup__state *state, uint32_t stage,
+                                                  uint32_t parallelism);
 
 // True if every input of the stage is initialized.
 bool recoup__state_initializable(const struct recoup__state *state, uint32_t stage);
 
 // Gives a stage its parallelism; it must not have one. RECOUP_ENOMEM changes nothing.
-int recoup__state_initialize(struct recoup__state *state, uint32_t stage, uint32_t parallelism);
+[[nodiscard]] int recoup__state_initialize(struct recoup__state *state, uint32_t stage,
+                                           uint32_t parallelism);
 // The same in an array of the caller's, which belongs to the state from then on (released with the
 // size of `parallelism` subtasks). Its content is the caller's business until it is all zero or
 // finished.
-int recoup__state_adopt(struct recoup__state *state, uint32_t stage, uint32_t parallelism,
-                        struct recoup__subtask *subtasks);
+[[nodiscard]] int recoup__state_adopt(struct recoup__state *state, uint32_t stage,
+                                      uint32_t parallelism, struct recoup__subtask *subtasks);
 // Undoes it; the stage must be untouched since.
 void recoup__state_uninitialize(struct recoup__state *state, uint32_t stage);
 

@@ -77,7 +77,8 @@ struct sim_arena_idle {
 // Keeps a copy of all that is allocated now, in place of an earlier one; the ranges that are idle
 // (sorted by this) are left out. Returns 0, or SIM_ENOMEM when copy and arena together would pass
 // the arena's bound: there is no copy then. Nor is there one when the arena needs its room later.
-int sim_arena_save(struct sim_arena *arena, struct sim_arena_idle *idle, uint32_t n_idle);
+[[nodiscard]] int sim_arena_save(struct sim_arena *arena, struct sim_arena_idle *idle,
+                                 uint32_t n_idle);
 // Makes the arena what it was at the save: every allocation of then is there again, at its address
 // and with its content; those made since are gone. It can be done any number of times, after resets
 // too. False when there is no copy.
@@ -138,6 +139,7 @@ static inline void *sim_chunks_at(const struct sim_chunks *chunks, uint64_t inde
 // The room that the last chunk has left.
 struct sim_arena_idle sim_chunks_idle(const struct sim_chunks *chunks);
 
+[[nodiscard]]
 int sim_chunks__grow(struct sim_chunks *chunks); // internal: room for one more; 0 or SIM_ENOMEM
 
 static inline void *sim_chunks_push_uncleared(struct sim_chunks *chunks)

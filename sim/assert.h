@@ -22,14 +22,8 @@
 #define SIM_TIME_UNKNOWN INT64_MIN
 
 // Cold: what leads to a failure is laid out away from the code that runs.
-#if defined(__GNUC__)
-#define SIM_COLD __attribute__((cold))
-#else
-#define SIM_COLD
-#endif
-
-SIM_COLD _Noreturn void sim_assert_fail(const char *condition, const char *file, int line,
-                                        int64_t now_ns);
+[[gnu::cold]] _Noreturn void sim_assert_fail(const char *condition, const char *file, int line,
+                                             int64_t now_ns);
 
 #define SIM_ERGO(a, b) (!(a) || (b))
 

@@ -56,7 +56,7 @@ struct sim_fingerprint {
 };
 
 // Returns 0 or SIM_ENOMEM. All memory is taken here.
-int sim_fingerprint_init(struct sim_fingerprint *fp, struct sim_arena *arena);
+[[nodiscard]] int sim_fingerprint_init(struct sim_fingerprint *fp, struct sim_arena *arena);
 // Feeds a value or bytes to a layer. (Layer F1 takes events only.)
 void sim_fingerprint_u64(struct sim_fingerprint *fp, enum sim_layer layer, uint64_t value);
 void sim_fingerprint_bytes(struct sim_fingerprint *fp, enum sim_layer layer, const void *bytes,

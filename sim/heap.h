@@ -19,9 +19,10 @@ struct sim_heap {
 };
 
 // An empty heap; events_hint: room to reserve. Returns 0 or SIM_ENOMEM.
-int sim_heap_init(struct sim_heap *heap, struct sim_arena *arena, uint64_t events_hint);
+[[nodiscard]] int sim_heap_init(struct sim_heap *heap, struct sim_arena *arena,
+                                uint64_t events_hint);
 // Adds a copy of the event; 0 or SIM_ENOMEM.
-int sim_heap_push(struct sim_heap *heap, const struct sim_event *event);
+[[nodiscard]] int sim_heap_push(struct sim_heap *heap, const struct sim_event *event);
 // Takes the first event by (time, order); false when empty.
 bool sim_heap_pop(struct sim_heap *heap, struct sim_event *event);
 

@@ -55,7 +55,7 @@ struct sim_law {
 // is sampled: values from 0 to SIM_LAW_MAX, sigma from 0 to 20, shape and alpha from 0.01 to
 // 1,000, quantiles from p = 0 to p = 1 with rising p and values that do not fall, weights that add
 // up to 1.
-int sim_law_check(const struct sim_law *law, const char **message);
+[[nodiscard]] int sim_law_check(const struct sim_law *law, const char **message);
 
 // Draws that a sample of the law takes: 1, or 0 when it needs no chance.
 static inline uint32_t sim_law_draws(const struct sim_law *law)

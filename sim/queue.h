@@ -84,16 +84,19 @@ struct sim_queue {
 
 // Initialises an empty queue at time 0 that takes its memory from arena. pending_hint: events for
 // which memory is reserved at once (0: grow as needed). Returns 0 or SIM_ENOMEM.
-int sim_queue_init(struct sim_queue *q, struct sim_arena *arena, uint32_t pending_hint);
+[[nodiscard]] int sim_queue_init(struct sim_queue *q, struct sim_arena *arena,
+                                 uint32_t pending_hint);
 // Forgets everything; the memory belongs to the arena. NULL is accepted.
 void sim_queue_release(struct sim_queue *q);
 
 // Schedules an event at time_ns >= sim_queue_now. Returns 0, SIM_ENOMEM, or SIM_EINVAL when the
 // time lies in the past (which also is a debug assertion).
+[[nodiscard]]
 static inline int sim_queue_push(struct sim_queue *q, int64_t time_ns, enum sim_class c,
                                  uint32_t kind, uint32_t entity, uint64_t arg);
 // The same, and *handle (never SIM_NO_HANDLE) names the event until it is popped or cancelled. A
 // stale handle is recognised, unless 2^32 pushes lie between it and the slot's present use.
+[[nodiscard]]
 static inline int sim_queue_push_cancellable(struct sim_queue *q, int64_t time_ns,
                                              enum sim_class c, uint32_t kind, uint32_t entity,
                                              uint64_t arg, uint64_t *handle);
@@ -135,15 +138,16 @@ static inline uint64_t sim_queue_number(const struct sim_queue *q);
 static inline uint64_t sim_queue_skip(struct sim_queue *q);
 // Schedules an event under such a number, as if it had been pushed then; handle may be NULL. Events
 // of one class and time must enter in the order of their numbers. Not with permuted ties.
-int sim_queue_push_numbered(struct sim_queue *q, int64_t time_ns, enum sim_class c, uint32_t kind,
-                            uint32_t entity, uint64_t arg, uint64_t number, uint64_t *handle);
+[[nodiscard]] int sim_queue_push_numbered(struct sim_queue *q, int64_t time_ns, enum sim_class c,
+                                          uint32_t kind, uint32_t entity, uint64_t arg,
+                                          uint64_t number, uint64_t *handle);
 // The memory that is reserved for events to come: nothing stands there yet.
 struct sim_arena_idle sim_queue_idle(const struct sim_queue *q);
 
 // From now on, events of equal (time, class) leave in an order that is a permutation, chosen by
 // seed, of the order of scheduling (for bug hunting: a model is right only if its invariants hold
 // under any). To be called while the queue has never held an event; SIM_EINVAL otherwise.
-int sim_queue_permute_ties(struct sim_queue *q, uint64_t seed);
+[[nodiscard]] int sim_queue_permute_ties(struct sim_queue *q, uint64_t seed);
 
 #include "sim/queue_inline.h"
 

@@ -30,10 +30,10 @@ void sim_queue__extend(struct sim_queue *q, struct sim_queue_bucket *bucket);
 void sim_queue__insert_bottom(struct sim_queue *q, int64_t time_ns, uint64_t order, uint32_t kind,
                               uint32_t entity, uint64_t arg);
 const struct sim_event *sim_queue__take_ring(struct sim_queue *q);
-int sim_queue__grow_slots(struct sim_queue *q);
-int sim_queue__reserve(struct sim_queue *q);
+[[nodiscard]] int sim_queue__grow_slots(struct sim_queue *q);
+[[nodiscard]] int sim_queue__reserve(struct sim_queue *q);
 // In sim/queue_permuted.c.
-int sim_queue__push_permuted(struct sim_queue *q, const struct sim_event *event);
+[[nodiscard]] int sim_queue__push_permuted(struct sim_queue *q, const struct sim_event *event);
 bool sim_queue__refill_permuted(struct sim_queue *q);
 
 // Events are copied word by word. A processor that finds two fresh words where it wants to read
@@ -75,6 +75,7 @@ static inline struct sim_event *sim_queue__append(struct sim_queue *q,
     return place;
 }
 
+[[nodiscard]]
 static inline int sim_queue__insert(struct sim_queue *q, int64_t time_ns, uint64_t order,
                                     uint32_t kind, uint32_t entity, uint64_t arg)
 {
@@ -126,6 +127,7 @@ static inline int sim_queue__insert(struct sim_queue *q, int64_t time_ns, uint64
     return 0;
 }
 
+[[nodiscard]]
 static inline int sim_queue_push(struct sim_queue *q, int64_t time_ns, enum sim_class c,
                                  uint32_t kind, uint32_t entity, uint64_t arg)
 {
@@ -165,6 +167,7 @@ static inline uint32_t sim_queue__stamp(uint64_t order)
     return (uint32_t)(order >> SIM_ORDER_SEQUENCE_SHIFT);
 }
 
+[[nodiscard]]
 static inline int sim_queue_push_cancellable(struct sim_queue *q, int64_t time_ns,
                                              enum sim_class c, uint32_t kind, uint32_t entity,
                                              uint64_t arg, uint64_t *handle)

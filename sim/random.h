@@ -29,7 +29,7 @@ struct sim_random {
 };
 
 // Returns 0 or SIM_ENOMEM. Any seed is fine, 0 included.
-int sim_random_init(struct sim_random *r, struct sim_arena *arena, uint64_t seed);
+[[nodiscard]] int sim_random_init(struct sim_random *r, struct sim_arena *arena, uint64_t seed);
 
 // The draw that a run with this seed would make at an address.
 void sim_random_peek(uint64_t seed, uint32_t stream, uint64_t entity, uint64_t n, uint64_t *out);

@@ -85,7 +85,7 @@ uint64_t reference_number(struct reference_cursor *c, uint32_t bytes);
 // Finds the next record; false at the end of what is whole.
 bool reference_next(struct reference_cursor *c);
 // reference_replay.c
-int reference_pictures_clear(struct model_world *w);
+[[nodiscard]] int reference_pictures_clear(struct model_world *w);
 void reference_record(struct reference_cursor *c); // the cursor stands at its body
 // Takes the finishes that wait; before anyone asks what was read, or another record is taken.
 void reference_settle(struct reference_cursor *c);

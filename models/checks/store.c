@@ -562,8 +562,7 @@ void invariants_io(struct model_world *w, const struct recoup_action *action, ui
                           "leads",
                           incarnation, w->election.incarnation);
     }
-    if (action->type == RECOUP_ACTION_SYNC && (w->config->storage.kind == MODEL_STORAGE_S3 ||
-                                               w->config->storage.kind == MODEL_STORAGE_GCS)) {
+    if (action->type == RECOUP_ACTION_SYNC && w->config->storage.traits.is_object_store) {
         invariants_report(w, "S15", NULL, "JobManager %u syncs file %s on an object store",
                                           incarnation,
                           action->io.file);

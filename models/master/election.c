@@ -376,7 +376,6 @@ static int64_t fetch_ns(const struct model_world *w)
     const struct model_storage *storage = &w->config->storage;
     uint64_t bytes = w->config->jar_bytes;
 
-    SIM_ASSERT(storage->kind < MODEL_STORAGE_KINDS);
     if (bytes == 0) {
         return 0;
     }

@@ -67,7 +67,7 @@ struct model_speculation_state {
 // --- the detector (detector.c) -------------------------------------------------------------------
 
 // Returns 0 or SIM_ENOMEM.
-int speculation_init(struct model_world *w);
+[[nodiscard]] int speculation_init(struct model_world *w);
 // What speculation knows of an attempt.
 struct model_contender *speculation_contender(const struct model_world *w, uint32_t attempt);
 // A master begins to schedule.

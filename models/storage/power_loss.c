@@ -58,7 +58,7 @@ static int64_t draw_below(struct model_world *w, uint64_t limit)
 
 static void choose_device(const struct model_config *config, struct recoup_testing_device *device)
 {
-    if (config->storage.kind == MODEL_STORAGE_NFS) {
+    if (config->storage.traits.cache == MODEL_CACHE_CLIENT) {
         recoup_testing_device_init(device, RECOUP_TESTING_SERVERS);
     } else if (config->options.policy[RECOUP_POLICY_CHECKSUM] != 0) {
         recoup_testing_device_init(device, RECOUP_TESTING_DISK);
@@ -199,7 +199,7 @@ static void lose_file(struct model_world *w, struct model_file *file)
 // An NFS client writes a file back when it is closed. A master that is cut off has another host.
 static bool is_cached(struct model_world *w, const struct model_file *file, uint32_t incarnation)
 {
-    if (w->config->storage.kind == MODEL_STORAGE_NFS) {
+    if (w->config->storage.traits.cache == MODEL_CACHE_CLIENT) {
         return file->open && file->incarnation == incarnation;
     }
     return w->zombies.alive == 0 || zombie_of(w, file->incarnation) == NULL;

@@ -1,36 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "models/storage/requests.h"
 
-#include "sim/time_units.h"
-
 #include "sim/banned.h"
-
-// flink-s3-fs-hadoop 1.20.1, from the audit log of an S3 server.
-static const uint8_t s3_requests[MODEL_STORAGE_OPS] = {
-    [MODEL_STORAGE_MKDIR] = 5,  // 2 HEAD and 3 LIST, if the directory exists
-    [MODEL_STORAGE_LIST] = 1,   // LIST
-    [MODEL_STORAGE_CREATE] = 2, // HEAD and LIST
-    [MODEL_STORAGE_CLOSE] = 2,  // PUT, and DELETE of directory markers
-    [MODEL_STORAGE_READ] = 2,   // HEAD and GET
-    [MODEL_STORAGE_REMOVE] = 1, // assumed
-};
-#define S3_NEW_DIRECTORY_REQUESTS 6u   // 2 HEAD, 2 LIST, PUT and DELETE
-#define S3_EMPTY_DIRECTORY_REQUESTS 4u // 2 HEAD and 2 LIST
-#define S3_PART_BYTES (UINT64_C(64) << 20) // fs.s3a.multipart.size
-#define HDFS_RENEWAL_NS (30 * NS_PER_S)    // LeaseRenewer, while the client has an open file
-
-// These clients buffer appends and read a file as one stream.
-static bool is_streamed(const struct model_storage *storage)
-{
-    return storage->kind == MODEL_STORAGE_S3 || storage->kind == MODEL_STORAGE_GCS ||
-           storage->kind == MODEL_STORAGE_HDFS;
-}
 
 bool storage_continues_stream(const struct model_world *w, const struct recoup_action *action)
 {
     // The end of a file is charged like a request: it stands for closing the stream.
     return action->type == RECOUP_ACTION_READ && action->io.offset > 0 &&
-           action->io.offset % MODEL_READ_BYTES == 0 && is_streamed(&w->config->storage) &&
+           action->io.offset % MODEL_READ_BYTES == 0 && w->config->storage.traits.is_streamed &&
            w->config->profile == RECOUP_PROFILE_FLINK_1_20;
 }
 
@@ -40,11 +17,11 @@ static uint32_t requests_of(const struct model_storage *storage, const struct re
     if (op == MODEL_STORAGE_FLUSH || op == MODEL_STORAGE_SYNC) {
         return storage->durable_at == RECOUP_DURABLE_AT_CLOSE ? 0 : 1;
     }
-    if (is_streamed(storage) &&
+    if (storage->traits.is_streamed &&
         (op == MODEL_STORAGE_APPEND || (op == MODEL_STORAGE_READ && action->io.offset > 0))) {
         return 0;
     }
-    return storage->kind == MODEL_STORAGE_S3 ? s3_requests[op] : 1;
+    return 1u + storage->traits.extra_requests[op];
 }
 
 bool storage_reaches_server(const struct model_storage *storage, const struct recoup_action *action,
@@ -64,9 +41,9 @@ uint64_t storage_parts(const struct model_world *w, enum model_storage_op op, ui
 // A large object replaces its PUT by one per part, and a request each to begin and to complete.
 static uint64_t count_multipart_requests(const struct model_storage *storage, uint64_t bytes)
 {
-    return storage->kind == MODEL_STORAGE_S3 && bytes > S3_PART_BYTES
-               ? (bytes + S3_PART_BYTES - 1) / S3_PART_BYTES + 1
-               : 0;
+    const uint64_t part_bytes = storage->traits.part_bytes;
+
+    return part_bytes > 0 && bytes > part_bytes ? (bytes + part_bytes - 1) / part_bytes + 1 : 0;
 }
 
 static int64_t open_ns(const struct model_world *w)
@@ -85,9 +62,9 @@ void storage_count_open_time(struct model_world *w)
 
 uint64_t storage_server_requests(const struct model_world *w)
 {
-    bool has_leases = w->config->storage.kind == MODEL_STORAGE_HDFS;
+    const int64_t renewal_ns = w->config->storage.traits.lease_renewal_ns;
 
-    return w->storage.server_requests + (has_leases ? (uint64_t)(open_ns(w) / HDFS_RENEWAL_NS) : 0);
+    return w->storage.server_requests + (renewal_ns > 0 ? (uint64_t)(open_ns(w) / renewal_ns) : 0);
 }
 
 void storage_count_requests(struct model_world *w, const struct recoup_action *action,
@@ -98,7 +75,6 @@ void storage_count_requests(struct model_world *w, const struct recoup_action *a
     // The last file is closed during the clean-up after the job, which is not counted.
     bool is_cleanup = w->ended && op == MODEL_STORAGE_CLOSE;
     uint32_t requests = is_cleanup ? 0 : requests_of(storage, action, op);
-    bool is_s3_start = op == MODEL_STORAGE_MKDIR && storage->kind == MODEL_STORAGE_S3;
     bool is_list_price = storage->is_list_price[op];
     uint64_t parts = storage_parts(w, op, bytes);
 
@@ -109,12 +85,12 @@ void storage_count_requests(struct model_world *w, const struct recoup_action *a
         state->server_requests += uploads;
         state->cost_nanousd += is_list_price ? uploads * storage->price_nanousd[op] : 0;
     }
-    if (is_s3_start && state->done[MODEL_STORAGE_CLOSE] == 0) {
-        requests += S3_EMPTY_DIRECTORY_REQUESTS;
+    if (op == MODEL_STORAGE_MKDIR && state->done[MODEL_STORAGE_CLOSE] == 0) {
+        requests += storage->traits.empty_directory_requests;
         state->cost_nanousd += is_list_price ? storage->empty_directory_nanousd : 0;
     }
-    if (is_s3_start && state->done[MODEL_STORAGE_MKDIR] == 0) {
-        requests += S3_NEW_DIRECTORY_REQUESTS;
+    if (op == MODEL_STORAGE_MKDIR && state->done[MODEL_STORAGE_MKDIR] == 0) {
+        requests += storage->traits.new_directory_requests;
         state->cost_nanousd += is_list_price ? storage->new_directory_nanousd : 0;
     }
     state->requests[op] += parts;

@@ -28,17 +28,14 @@ _Static_assert((int)RECOUP_ACTION_REMOVE - (int)RECOUP_ACTION_MKDIR ==
 
 static enum model_storage_keep keep_of(const struct model_storage *config)
 {
-    static const enum model_storage_keep at[MODEL_STORAGE_KINDS][3] = {
-        [MODEL_STORAGE_IDEAL] = {MODEL_KEEP_FLUSHED, MODEL_KEEP_SYNCED, MODEL_KEEP_CLOSED},
-        [MODEL_STORAGE_HDFS] = {MODEL_KEEP_FLUSHED, MODEL_KEEP_SYNCED, MODEL_KEEP_CLOSED},
-        [MODEL_STORAGE_S3] = {MODEL_KEEP_FLUSHED, MODEL_KEEP_SYNCED, MODEL_KEEP_CLOSED},
-        [MODEL_STORAGE_GCS] = {MODEL_KEEP_FLUSHED, MODEL_KEEP_SYNCED, MODEL_KEEP_CLOSED},
-        [MODEL_STORAGE_POSIX] = {MODEL_KEEP_APPENDED, MODEL_KEEP_APPENDED, MODEL_KEEP_CLOSED},
-        [MODEL_STORAGE_NFS] = {MODEL_KEEP_FLUSHED, MODEL_KEEP_FLUSHED, MODEL_KEEP_CLOSED},
+    static const enum model_storage_keep at[][3] = {
+        [MODEL_CACHE_NONE] = {MODEL_KEEP_FLUSHED, MODEL_KEEP_SYNCED, MODEL_KEEP_CLOSED},
+        [MODEL_CACHE_PAGES] = {MODEL_KEEP_APPENDED, MODEL_KEEP_APPENDED, MODEL_KEEP_CLOSED},
+        [MODEL_CACHE_CLIENT] = {MODEL_KEEP_FLUSHED, MODEL_KEEP_FLUSHED, MODEL_KEEP_CLOSED},
     };
 
-    SIM_ASSERT(config->kind < MODEL_STORAGE_KINDS);
-    return at[config->kind][model_durable_at_index(config->durable_at)];
+    SIM_ASSERT(config->traits.cache <= MODEL_CACHE_CLIENT);
+    return at[config->traits.cache][model_durable_at_index(config->durable_at)];
 }
 
 int storage_init(struct model_world *w)
@@ -48,9 +45,8 @@ int storage_init(struct model_world *w)
 
     SIM_ASSERT(w->arena != NULL);
     *s = (struct model_storage_state){.keep = keep_of(config)};
-    s->object_store = config->kind == MODEL_STORAGE_S3 || config->kind == MODEL_STORAGE_GCS;
-    s->has_cache = (config->kind == MODEL_STORAGE_POSIX || config->kind == MODEL_STORAGE_NFS) &&
-                   s->keep != MODEL_KEEP_CLOSED;
+    s->object_store = config->traits.is_object_store;
+    s->has_cache = config->traits.cache != MODEL_CACHE_NONE && s->keep != MODEL_KEEP_CLOSED;
     model_file_pool_init(&s->pool, w->arena);
     SIM_ASSERT(SIM_ERGO(s->object_store, s->keep != MODEL_KEEP_APPENDED));
     return 0;
@@ -458,7 +454,7 @@ static bool refuses(struct model_world *w, const struct model_file *file)
     const struct model_file *other;
 
     SIM_ASSERT(file->open);
-    if (w->config->storage.kind != MODEL_STORAGE_GCS || file->visible || w->zombies.newest == 0) {
+    if (!w->config->storage.traits.refuses_taken_name || file->visible || w->zombies.newest == 0) {
         return false;
     }
     other = storage_name_find(&w->storage, file->name, NULL);

@@ -179,10 +179,10 @@ struct scenario_baseline {
 
 // Loads a file. Returns SCENARIO_OK; SCENARIO_INVALID: `holder.errors` says why (also that it
 // cannot be read); SCENARIO_ENOMEM. Always to be released.
-int scenario_baseline_load(struct scenario_baseline *baseline, const char *path);
+[[nodiscard]] int scenario_baseline_load(struct scenario_baseline *baseline, const char *path);
 // The same from memory; `file` is the name used in messages.
-int scenario_baseline_parse(struct scenario_baseline *baseline, const char *file, const char *text,
-                            size_t size);
+[[nodiscard]] int scenario_baseline_parse(struct scenario_baseline *baseline, const char *file,
+                                          const char *text, size_t size);
 void scenario_baseline_release(struct scenario_baseline *baseline); // accepts a zeroed one
 
 // Describes a mean.

@@ -110,8 +110,8 @@ void scenario_failure_faults(const struct scenario *scenario,
                              const struct scenario_failure *failure, struct util_text *faults);
 
 // scenario_load with further `sets` after those of `overrides`.
-int scenario_load_with(struct scenario *scenario, const char *path,
-                       const struct scenario_overrides *overrides, const char *const *sets,
-                       uint32_t n_sets);
+[[nodiscard]] int scenario_load_with(struct scenario *scenario, const char *path,
+                                     const struct scenario_overrides *overrides,
+                                     const char *const *sets, uint32_t n_sets);
 
 #endif

@@ -195,7 +195,8 @@ bool scenario_flink_next_difference(const struct config *config,
 // The problems of a file as messages with their source lines: errors and warnings of `scenario`,
 // which is to be released. Returns SCENARIO_OK or SCENARIO_ENOMEM.
 struct scenario;
-int scenario_config_messages(struct scenario *scenario, const struct config_file *file);
+[[nodiscard]] int scenario_config_messages(struct scenario *scenario,
+                                           const struct config_file *file);
 
 // Whether a high-availability.type is a platform's own, which also provides the storage.
 bool scenario_flink_ha_is_managed(const char *text);

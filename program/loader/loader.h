@@ -357,7 +357,8 @@ const struct scenario_node *scenario_set_parse(struct scenario_loader *loader, c
                                                const char *text);
 #define SCENARIO_PROFILE_MISSING "'profile' is missing" // in the message of that error
 // As scenario_load. `source` and what it points to must outlive `scenario`.
-int scenario_load_source(struct scenario *scenario, const struct scenario_source *source);
+[[nodiscard]] int scenario_load_source(struct scenario *scenario,
+                                       const struct scenario_source *source);
 
 // --- laws (laws.c, trace.c) ----------------------------------------------------------------------
 
@@ -593,12 +594,14 @@ const struct scenario_preset_row *scenario_preset_rows_at(uint32_t index);
 
 // Loads with a test's wish: the allocation `fail_at` (from 1) fails; 0: none. `allocations` (may be
 // NULL) receives how many there were. `text` NULL: read the file.
-int scenario_load_counted(struct scenario *scenario, const char *path, const char *text,
-                          size_t size, const struct scenario_overrides *overrides, uint64_t fail_at,
-                          uint64_t *allocations);
+[[nodiscard]] int scenario_load_counted(struct scenario *scenario, const char *path,
+                                        const char *text, size_t size,
+                                        const struct scenario_overrides *overrides,
+                                        uint64_t fail_at, uint64_t *allocations);
 // scenario_parse for overrides that have a failure. `text` NULL: read the file.
-int scenario_parse_with_failure(struct scenario *scenario, const char *file, const char *text,
-                                size_t size, const struct scenario_overrides *overrides);
+[[nodiscard]] int scenario_parse_with_failure(struct scenario *scenario, const char *file,
+                                              const char *text, size_t size,
+                                              const struct scenario_overrides *overrides);
 
 // Refuses an option that differs between the processes of a role, unless one value is known to be
 // the worse. That one is simulated, with a warning.

@@ -27,8 +27,8 @@ const char *scenario_metric_unknown(struct scenario_nearest *nearest, const char
 // The value of `metric` (a name or a column). `faultless_ns` is the makespan without faults,
 // negative where it was not computed. Returns 0; 1 where the run has no such value; -1 for an
 // unknown name.
-int scenario_metric_value(const struct model_result *result, int64_t faultless_ns,
-                          const char *metric, int64_t *value);
+[[nodiscard]] int scenario_metric_value(const struct model_result *result, int64_t faultless_ns,
+                                        const char *metric, int64_t *value);
 
 #define SCENARIO_UNMEASURED_REASON "only Flink's job recovery has this metric"
 // Whether the run measures the metric at all. If not, its value is 0.
@@ -102,8 +102,9 @@ enum model_root_cause scenario_output_cause(enum model_root_cause cause, bool la
 
 // Judges a run by the scenario's expectations and the default ones (the job finishes, its output is
 // right, no findings). Returns 0 or SCENARIO_ENOMEM; `verdict` is to be released.
-int scenario_evaluate(const struct scenario *scenario, const struct model_result *result,
-                      int64_t faultless_ns, struct scenario_verdict *verdict);
+[[nodiscard]] int scenario_evaluate(const struct scenario *scenario,
+                                    const struct model_result *result, int64_t faultless_ns,
+                                    struct scenario_verdict *verdict);
 void scenario_verdict_release(struct scenario_verdict *verdict);  // accepts a zeroed verdict
 
 #endif

@@ -11,6 +11,8 @@
 #include "sim/law.h"
 #include "util/input/limits.h"
 
+#define STORAGE_WORD(kind, name) name ", "
+#define STORAGE_CHOICE(kind, name) "|" name // the list begins after the first bar
 #define NONE SIZE_MAX
 #define DRAFT(field) offsetof(struct scenario_draft, field)
 #define CONFIG(field) offsetof(struct scenario_draft, config.field)
@@ -68,7 +70,7 @@ static const struct scenario_option rows[] = {
      NULL, SCENARIO_PRESET_ROW, NONE, NONE,
      "Leader election. high-availability.type overrides the preset.", NULL},
     {SCENARIO_SECTION_ROOT, "storage", SCENARIO_SPECIAL,
-     "hdfs, s3, gcs, posix, nfs, ideal or a map", 0, 0, NULL, SCENARIO_PRESET_ROW, NONE, NONE,
+     MODEL_STORAGES(STORAGE_WORD) "or a map", 0, 0, NULL, SCENARIO_PRESET_ROW, NONE, NONE,
      "Storage of the event log. The scheme of high-availability.storageDir overrides the preset.",
      NULL},
     {SCENARIO_SECTION_ROOT, "network", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
@@ -456,8 +458,8 @@ static const struct scenario_option rows[] = {
      NULL},
 
     // --- storage ---------------------------------------------------------------------------------
-    {SCENARIO_SECTION_STORAGE, "profile", SCENARIO_CHOICE, "ideal|hdfs|s3|gcs|posix|nfs", 0, 0,
-     NULL, SCENARIO_PRESET_ROW, NONE, NONE,
+    {SCENARIO_SECTION_STORAGE, "profile", SCENARIO_CHOICE, &MODEL_STORAGES(STORAGE_CHOICE)[1], 0,
+     0, NULL, SCENARIO_PRESET_ROW, NONE, NONE,
      "The storage type, which supplies the other defaults; see `recoup list storage`.", NULL},
     {SCENARIO_SECTION_STORAGE, "durable-at", SCENARIO_CHOICE, "flush|sync|close", 0, 0, NULL, 0,
      NONE, NONE, "The operation that makes data survive a crash of its writer.", NULL},

@@ -111,20 +111,20 @@ const char *scenario_type_text(enum scenario_type type);            // "duration
 // The whole table: keys, types, bounds, defaults, presets' values, policies, sources. `markdown` is
 // docs/reference/scenario.md, `schema` is scenarios/schema.json, both complete. All printing
 // functions return 0, or -1 when writing to `out` failed.
-int scenario_options_print_text(FILE *out);
-int scenario_options_print_markdown(FILE *out);
-int scenario_options_print_json(FILE *out);
-int scenario_options_print_schema(FILE *out);
+[[nodiscard]] int scenario_options_print_text(FILE *out);
+[[nodiscard]] int scenario_options_print_markdown(FILE *out);
+[[nodiscard]] int scenario_options_print_json(FILE *out);
+[[nodiscard]] int scenario_options_print_schema(FILE *out);
 
 enum scenario_format { SCENARIO_FORMAT_TEXT, SCENARIO_FORMAT_JSON };
 
 // `recoup list storage|presets|connectors|profiles|faults|metrics`.
-int scenario_list_storage(FILE *out, enum scenario_format format);
-int scenario_list_presets(FILE *out, enum scenario_format format);
-int scenario_list_connectors(FILE *out, enum scenario_format format);
-int scenario_list_profiles(FILE *out, enum scenario_format format);
-int scenario_list_faults(FILE *out, enum scenario_format format);
-int scenario_list_metrics(FILE *out, enum scenario_format format);
+[[nodiscard]] int scenario_list_storage(FILE *out, enum scenario_format format);
+[[nodiscard]] int scenario_list_presets(FILE *out, enum scenario_format format);
+[[nodiscard]] int scenario_list_connectors(FILE *out, enum scenario_format format);
+[[nodiscard]] int scenario_list_profiles(FILE *out, enum scenario_format format);
+[[nodiscard]] int scenario_list_faults(FILE *out, enum scenario_format format);
+[[nodiscard]] int scenario_list_metrics(FILE *out, enum scenario_format format);
 
 // The two first are enum recoup_profile; a version of Flink differs from 1.20 by its keys alone.
 #define SCENARIO_PROFILES "flink-1.20|hardened|flink-2.0|flink-2.1|flink-2.2|flink-2.3|flink-2.4"

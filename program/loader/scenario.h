@@ -152,12 +152,12 @@ struct scenario_overrides {
 // code 2); SCENARIO_ENOMEM. `scenario` is always to be released. A file that cannot be read is
 // SCENARIO_INVALID, too.
 enum { SCENARIO_OK = 0, SCENARIO_INVALID = -1, SCENARIO_ENOMEM = -2 };
-int scenario_load(struct scenario *scenario, const char *path,
-                  const struct scenario_overrides *overrides);
+[[nodiscard]] int scenario_load(struct scenario *scenario, const char *path,
+                                const struct scenario_overrides *overrides);
 
 // The same from text in memory (tests, fuzzing); `file` is the name used in messages.
-int scenario_parse(struct scenario *scenario, const char *file, const char *text, size_t size,
-                   const struct scenario_overrides *overrides);
+[[nodiscard]] int scenario_parse(struct scenario *scenario, const char *file, const char *text,
+                                 size_t size, const struct scenario_overrides *overrides);
 
 // Whether a pruned scan lacks the share that its filter keeps. Screens then add the sentence below.
 bool scenario_has_lower_bounds(const struct model_config *config);
@@ -176,7 +176,7 @@ static inline int scenario_or_exit(int status)
 
 // Gives a loaded scenario another seed (0 to 2^63 - 1), as if it had been loaded with it: in the
 // config, in the resolved values and in the canonical text. Returns SCENARIO_OK or SCENARIO_ENOMEM.
-int scenario_reseed(struct scenario *scenario, uint64_t seed);
+[[nodiscard]] int scenario_reseed(struct scenario *scenario, uint64_t seed);
 
 // The resolved value with this path, or NULL.
 const struct scenario_value *scenario_find_value(const struct scenario *scenario, const char *path);

@@ -54,6 +54,18 @@ static const int64_t hdfs_close_weights[2] = {950000000, 50000000};
     {.eio_retry_ns = 780 * NS_PER_S, .etimedout_retry_ns = 780 * NS_PER_S,                         \
      .stall_timeout_ns = 200 * NS_PER_S * 108}
 
+// flink-s3-fs-hadoop 1.20.1, from the audit log of an S3 server.
+#define S3_TRAITS                                                                                  \
+    {.is_object_store = true,                                                                      \
+     .is_streamed = true,                                                                          \
+     .extra_requests = {[MODEL_STORAGE_MKDIR] = 4,  /* 2 HEAD and 3 LIST, if it exists */          \
+                        [MODEL_STORAGE_CREATE] = 1, /* HEAD and LIST */                            \
+                        [MODEL_STORAGE_CLOSE] = 1,  /* PUT, and DELETE of directory markers */     \
+                        [MODEL_STORAGE_READ] = 1},  /* HEAD and GET */                             \
+     .new_directory_requests = 6,                   /* 2 HEAD, 2 LIST, PUT and DELETE */           \
+     .empty_directory_requests = 4,                 /* 2 HEAD and 2 LIST */                        \
+     .part_bytes = 64 * MIB}                        /* fs.s3a.multipart.size */
+
 static const struct scenario_storage_profile
     profiles[MODEL_STORAGE_KINDS] =
         {
@@ -69,10 +81,13 @@ static const struct scenario_storage_profile
             [MODEL_STORAGE_HDFS] =
                 {
                     .name = "hdfs",
+                    .title = "HDFS",
+                    .scheme = "hdfs:",
                     .about = "A flush (hflush) survives a crash of the writer or its host.",
                     .storage =
                         {
                             .kind = MODEL_STORAGE_HDFS,
+                            .traits = {.is_streamed = true, .lease_renewal_ns = 30 * NS_PER_S},
                             .client = HDFS_CLIENT,
                             .durable_at = RECOUP_DURABLE_AT_FLUSH,
                             .latency =
@@ -103,10 +118,13 @@ static const struct scenario_storage_profile
             [MODEL_STORAGE_S3] =
                 {
                     .name = "s3",
+                    .title = "S3",
+                    .scheme = "s3:",
                     .about = "A file exists only once it is closed.",
                     .storage =
                         {
                             .kind = MODEL_STORAGE_S3,
+                            .traits = S3_TRAITS,
                             .client = S3_CLIENT,
                             .durable_at = RECOUP_DURABLE_AT_CLOSE,
                             .latency =
@@ -145,10 +163,15 @@ static const struct scenario_storage_profile
             [MODEL_STORAGE_GCS] =
                 {
                     .name = "gcs",
+                    .title = "GCS",
+                    .scheme = "gs:",
                     .about = "A file exists only once it is closed.",
                     .storage =
                         {
                             .kind = MODEL_STORAGE_GCS,
+                            .traits = {.is_object_store = true,
+                                       .refuses_taken_name = true,
+                                       .is_streamed = true},
                             .durable_at = RECOUP_DURABLE_AT_CLOSE,
                             .latency =
                                 {
@@ -183,11 +206,14 @@ static const struct scenario_storage_profile
             [MODEL_STORAGE_POSIX] =
                 {
                     .name = "posix",
+                    .title = "POSIX",
+                    .scheme = "file:",
                     .about = "A local disk. A flush survives a process crash, but not a host "
                              "crash.",
                     .storage =
                         {
                             .kind = MODEL_STORAGE_POSIX,
+                            .traits = {.cache = MODEL_CACHE_PAGES},
                             .durable_at = RECOUP_DURABLE_AT_SYNC,
                             .latency =
                                 {
@@ -211,10 +237,13 @@ static const struct scenario_storage_profile
             [MODEL_STORAGE_NFS] =
                 {
                     .name = "nfs",
+                    .title = "NFS",
+                    .scheme = "file:",
                     .about = "A network mount. Data is durable after a sync.",
                     .storage =
                         {
                             .kind = MODEL_STORAGE_NFS,
+                            .traits = {.cache = MODEL_CACHE_CLIENT},
                             .durable_at = RECOUP_DURABLE_AT_SYNC,
                             .latency =
                                 {

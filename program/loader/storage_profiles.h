@@ -8,6 +8,8 @@
 
 struct scenario_storage_profile {
     const char *name;
+    const char *title;  // in a sentence; NULL for the ideal storage
+    const char *scheme; // of a directory on it, with the colon; NULL if any would do
     const char *about;                          // one sentence
     struct model_storage storage;
     const char

@@ -39,8 +39,8 @@ struct recoup__file_operation {
 };
 
 // Copies the path. RECOUP_EINVAL for an empty or too long one, RECOUP_ENOMEM.
-int recoup__files_init(struct recoup__files *files, const char *directory,
-                       enum recoup_host_durability durability);
+[[nodiscard]] int recoup__files_init(struct recoup__files *files, const char *directory,
+                                     enum recoup_host_durability durability);
 // Closes what is open. Nothing is made durable by it.
 void recoup__files_release(struct recoup__files *files);
 

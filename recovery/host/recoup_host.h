@@ -144,7 +144,8 @@ struct recoup_host_config {
 // Creates a host and its job; touches no file yet. RECOUP_EINVAL for a member that is missing or
 // out of range (a relative directory is taken from the working directory of each call), and what
 // recoup_create() returns.
-int recoup_host_create(const struct recoup_host_config *config, struct recoup_host **host);
+RECOUP_NODISCARD int recoup_host_create(const struct recoup_host_config *config,
+                                        struct recoup_host **host);
 // Why it gives RECOUP_EINVAL: a sentence that says what to correct; never NULL.
 const char *recoup_host_config_refusal(const struct recoup_host_config *config);
 
@@ -158,7 +159,8 @@ void recoup_host_on_records_lost(struct recoup_host *host, recoup_host_records_l
 // follows. *number, which may be NULL, gets recoup_update.event before any command is given.
 // Returns what recoup_step() returns; RECOUP_EMISUSE from within a command, for a TIMER or IO
 // event, and after recoup_host_destroy().
-int recoup_host_step(struct recoup_host *host, const struct recoup_event *event, uint64_t *number);
+RECOUP_NODISCARD int recoup_host_step(struct recoup_host *host, const struct recoup_event *event,
+                                      uint64_t *number);
 
 // Why the last event that was refused by this host was refused, be it stepped or given by
 // next_event: a sentence that says what to do, as recoup_refusal() gives it; never NULL.
@@ -166,7 +168,7 @@ const char *recoup_host_refusal(const struct recoup_host *host);
 
 // recoup_host_step() for STOP: ends with `stopped`. With `clear` the log is removed, since the job
 // has ended.
-int recoup_host_stop(struct recoup_host *host, bool clear);
+RECOUP_NODISCARD int recoup_host_stop(struct recoup_host *host, bool clear);
 
 // Ends the host without stopping the job, as a crash would. No command is given any more, a file
 // operation that waits is cancelled, and one under way is waited for: the memory is freed, and
@@ -180,7 +182,7 @@ const struct recoup_job *recoup_host_job(const struct recoup_host *host);
 
 // 0 while events are recorded; else why not: RECOUP_ENOENT if it was not asked for, RECOUP_ELIMIT
 // at its limit, or what the storage of the recording said.
-int recoup_host_recording(const struct recoup_host *host);
+RECOUP_NODISCARD int recoup_host_recording(const struct recoup_host *host);
 
 int64_t recoup_host_now_ns(void); // the clock of the host's steps: CLOCK_MONOTONIC
 

@@ -66,10 +66,11 @@ void recoup__host_turn(struct recoup_host *host);
 void recoup__host_free(struct recoup_host *host);
 
 // recording.c: recoup_step() at the time of now, recorded if the host records.
-int recoup__recording_step(struct recoup_host *host, const struct recoup_event *event,
-                           struct recoup_update *update);
-int recoup__recording_open(struct recoup_host *host, const struct recoup_host_config *config,
-                           const struct recoup_config *job);
+[[nodiscard]] int recoup__recording_step(struct recoup_host *host, const struct recoup_event *event,
+                                         struct recoup_update *update);
+[[nodiscard]] int recoup__recording_open(struct recoup_host *host,
+                                         const struct recoup_host_config *config,
+                                         const struct recoup_config *job);
 void recoup__recording_close(struct recoup_host *host);
 
 // uv_request.c
@@ -81,7 +82,7 @@ void recoup__request_release(struct recoup__request *request); // state NONE aga
 void recoup__request_cancel(struct recoup_host *host);
 
 // uv_timer.c
-int recoup__timer_init(struct recoup_host *host);
+[[nodiscard]] int recoup__timer_init(struct recoup_host *host);
 // Sets the timer for the job's deadline; with `soon` for the loop's next turn.
 void recoup__timer_arm(struct recoup_host *host, bool soon);
 void recoup__timer_close(struct recoup_host *host);

@@ -27,7 +27,7 @@ void recoup__actions_release(struct recoup__actions *actions);
 
 // What the functions below leave to be done when it is not nothing, as it is for most events.
 void recoup__actions_recycle(struct recoup__actions *actions);  // scratch memory of the last step
-int recoup__actions_grow(struct recoup__actions *actions, uint32_t n);
+[[nodiscard]] int recoup__actions_grow(struct recoup__actions *actions, uint32_t n);
 
 // A new step: forgets the actions and scratch memory of the last one (their pointers end here).
 static inline void recoup__actions_begin(struct recoup__actions *actions)
@@ -41,6 +41,7 @@ static inline void recoup__actions_begin(struct recoup__actions *actions)
 }
 
 // Makes sure that `n` more actions can be pushed without fail. Returns 0 or RECOUP_ENOMEM.
+[[nodiscard]]
 static inline int recoup__actions_reserve(struct recoup__actions *actions, uint32_t n)
 {
     RECOUP_ASSERT(actions->n <= actions->capacity);

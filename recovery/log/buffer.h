@@ -37,10 +37,10 @@ enum recoup__buffer_next {
 };
 
 // RECOUP_ENOMEM; RECOUP_EINVAL for a capacity of 0 or beyond SIZE_MAX / 2.
-int recoup__buffer_init(struct recoup__buffer *buffer, struct recoup__memory *memory,
-                        uint64_t capacity);
+[[nodiscard]] int recoup__buffer_init(struct recoup__buffer *buffer, struct recoup__memory *memory,
+                                      uint64_t capacity);
 void recoup__buffer_release(struct recoup__buffer *buffer, struct recoup__memory *memory);
-int recoup__buffer_pad(struct recoup__buffer *buffer, struct recoup__memory *memory);
+[[nodiscard]] int recoup__buffer_pad(struct recoup__buffer *buffer, struct recoup__memory *memory);
 
 // Offers a chunk of `size` bytes and so many zeros behind them; *taken says how much of it is now
 // in the buffer. Never more than `capacity` is used.

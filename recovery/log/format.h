@@ -140,7 +140,8 @@ void recoup__scanner_begin(struct recoup__scanner *scanner, const struct recoup_
 // Adds bytes of the file. They are not copied: they have to stay until recoup__scanner_next()
 // asks for more or ends, or recoup__scanner_keep() is called. RECOUP_ENOMEM or RECOUP_ELIMIT:
 // nothing has changed.
-int recoup__scanner_feed(struct recoup__scanner *scanner, const void *data, size_t size);
+[[nodiscard]] int recoup__scanner_feed(struct recoup__scanner *scanner, const void *data,
+                                       size_t size);
 
 // Finds the next record. `ended`: no more bytes of the file will come.
 enum recoup__scan recoup__scanner_next(struct recoup__scanner *scanner, bool ended,

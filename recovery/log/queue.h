@@ -43,7 +43,8 @@ void recoup__queue_release(struct recoup__queue *queue);
 #define RECOUP__TASK_ROOM (sizeof(struct recoup__task) + 8)
 
 // Makes sure that `n` tasks of `bytes` bytes in total can be pushed. RECOUP_ENOMEM, RECOUP_ELIMIT.
-int recoup__queue_make_room(struct recoup__queue *queue, uint32_t n, size_t bytes);
+[[nodiscard]] int recoup__queue_make_room(struct recoup__queue *queue, uint32_t n, size_t bytes);
+[[nodiscard]]
 static inline int recoup__queue_reserve(struct recoup__queue *queue, uint32_t n, size_t bytes)
 {
     RECOUP_ASSERT(queue->memory != NULL);

@@ -94,7 +94,7 @@ struct recoup__record {
 // Bytes of the body of `record`. RECOUP_ELIMIT if it is more than RECOUP_EVENT_SIZE_MAX or a count
 // or the payload exceeds its limit; RECOUP_EINVAL if the record is not canonical (order, zero
 // parallelism).
-int recoup__record_size(const struct recoup__record *record, size_t *size);
+[[nodiscard]] int recoup__record_size(const struct recoup__record *record, size_t *size);
 
 // Writes the body to `bytes`, of recoup__record_size() bytes.
 void recoup__record_encode(const struct recoup__record *record, uint8_t *bytes, size_t size);
@@ -118,7 +118,8 @@ void recoup__decoder_release(struct recoup__decoder *decoder);
 // the decoder, until its next use. RECOUP_EVERSION: unknown type. RECOUP_ECORRUPT: no such record
 // has these bytes. RECOUP_ENOMEM. Never reads outside the bytes, nor allocates more than a small
 // multiple of size.
-int recoup__record_decode(struct recoup__decoder *decoder, uint32_t type, const uint8_t *bytes,
-                          size_t size, struct recoup__record *record);
+[[nodiscard]] int recoup__record_decode(struct recoup__decoder *decoder, uint32_t type,
+                                        const uint8_t *bytes, size_t size,
+                                        struct recoup__record *record);
 
 #endif

@@ -133,14 +133,15 @@ struct recoup__store_config {
 struct recoup__store;
 
 // RECOUP_ENOMEM, or RECOUP_EINVAL for a buffer or interval that is not positive.
-int recoup__store_create(const struct recoup__store_config *config, struct recoup__store **store);
+[[nodiscard]] int recoup__store_create(const struct recoup__store_config *config,
+                                       struct recoup__store **store);
 void recoup__store_destroy(struct recoup__store *store);  // accepts NULL
 
 // See recoup__job_limit_records(). Before the store is opened.
 void recoup__store_limit_records(struct recoup__store *store, size_t bytes_max);
 // As recoup__record_size(), but with the store's limit. For records with snapshots.
-int recoup__store_record_size(const struct recoup__store *store,
-                              const struct recoup__record *record, size_t *size);
+[[nodiscard]] int recoup__store_record_size(const struct recoup__store *store,
+                                            const struct recoup__record *record, size_t *size);
 // The size of the largest snapshot that a record can hold.
 size_t recoup__store_snapshot_bytes_max(const struct recoup__store *store);
 
@@ -150,7 +151,8 @@ void recoup__store_flush_again(struct recoup__store *store);
 // Pads records of the log that will be written: see padding.h. Before the store is opened.
 // RECOUP_ENOMEM, RECOUP_EMISUSE.
 struct recoup__padding;
-int recoup__store_pad(struct recoup__store *store, const struct recoup__padding *padding);
+[[nodiscard]] int recoup__store_pad(struct recoup__store *store,
+                                    const struct recoup__padding *padding);
 
 // The free part of the write buffer (recovery/idle.h).
 uint32_t recoup__store_idle(const struct recoup__store *store, struct recoup__idle *idle);
@@ -158,8 +160,8 @@ uint32_t recoup__store_idle(const struct recoup__store *store, struct recoup__id
 enum recoup__store_state recoup__store_state(const struct recoup__store *store);
 
 // Starts to open the store for the master of `epoch`; `first`: see START.
-int recoup__store_open(struct recoup__store *store, struct recoup__actions *actions, int64_t now_ns,
-                       uint64_t epoch, bool first);
+[[nodiscard]] int recoup__store_open(struct recoup__store *store, struct recoup__actions *actions,
+                                     int64_t now_ns, uint64_t epoch, bool first);
 const struct recoup__opened *recoup__store_opened(const struct recoup__store *store);
 // For tools: what the opening found of the i-th file of the log, in the order of reading. `file`
 // holds the bytes that counted, *limit those that could have (UINT64_MAX: all that there are).
@@ -171,11 +173,11 @@ bool recoup__store_file(const struct recoup__store *store, uint32_t i, struct re
 bool recoup__store_expects(const struct recoup__store *store, uint32_t operation);
 
 // The I/O operation of `event` (RECOUP_EVENT_IO) has ended. RECOUP_EMISUSE if it is not under way.
-int recoup__store_io(struct recoup__store *store, struct recoup__actions *actions, int64_t now_ns,
-                     const struct recoup_event *event);
+[[nodiscard]] int recoup__store_io(struct recoup__store *store, struct recoup__actions *actions,
+                                   int64_t now_ns, const struct recoup_event *event);
 
-int recoup__store_timer(struct recoup__store *store, struct recoup__actions *actions,
-                        int64_t now_ns);
+[[nodiscard]] int recoup__store_timer(struct recoup__store *store, struct recoup__actions *actions,
+                                      int64_t now_ns);
 int64_t recoup__store_deadline(const struct recoup__store *store);  // RECOUP_NEVER: none
 
 // Flags of writes. What they cause depends on the policies and on the storage.
@@ -196,37 +198,40 @@ int64_t recoup__store_deadline(const struct recoup__store *store);  // RECOUP_NE
 bool recoup__store_wants_incarnation(const struct recoup__store *store);
 
 // Writes the INCARNATION record: the store adds the epoch and what it has read of each file.
-int recoup__store_write_incarnation(struct recoup__store *store, struct recoup__actions *actions,
-                                    int64_t now_ns, uint64_t point_epoch, uint64_t point_sequence,
-                                    uint32_t flags, uint64_t *sequence);
+[[nodiscard]] int recoup__store_write_incarnation(struct recoup__store *store,
+                                                  struct recoup__actions *actions, int64_t now_ns,
+                                                  uint64_t point_epoch, uint64_t point_sequence,
+                                                  uint32_t flags, uint64_t *sequence);
 
 // Accepts a record for writing; its bytes are taken before the call returns. *sequence is its
 // number (from 1 in each incarnation), 0 if it was dropped, since recording is off or waiting_bytes
 // is reached (which is an error in the sense of policy on-error). RECOUP_ENOMEM; RECOUP_ELIMIT for
 // a record that is itself too large, RECOUP_EINVAL.
-int recoup__store_write(struct recoup__store *store, struct recoup__actions *actions,
-                        int64_t now_ns, const struct recoup__record *record, uint32_t flags,
-                        uint64_t *sequence);
+[[nodiscard]] int recoup__store_write(struct recoup__store *store, struct recoup__actions *actions,
+                                      int64_t now_ns, const struct recoup__record *record,
+                                      uint32_t flags, uint64_t *sequence);
 
 // As recoup__store_write for a FINISHED record without snapshots, which waits for the snapshots of
 // the `n` > 0 coordinators (ascending, each once, RECOUP_SHUFFLE last) of recovery point `snapshot`
 // (an id never used before). The records behind it wait as well (one writer). Ends with on_settled,
 // unless the record itself was dropped (*sequence 0).
-int recoup__store_write_waiting(struct recoup__store *store, struct recoup__actions *actions,
-                                int64_t now_ns, const struct recoup__record *record, uint32_t flags,
-                                uint32_t snapshot, const uint32_t *coordinators, uint32_t n,
-                                uint64_t *sequence);
+[[nodiscard]] int recoup__store_write_waiting(struct recoup__store *store,
+                                              struct recoup__actions *actions, int64_t now_ns,
+                                              const struct recoup__record *record, uint32_t flags,
+                                              uint32_t snapshot, const uint32_t *coordinators,
+                                              uint32_t n, uint64_t *sequence);
 
 // A snapshot has arrived (data is copied) or has failed (`failed`). One that nobody waits for any
 // more is ignored. One that finds no room is treated as failed. If its recovery point is too large
 // by itself, logging stops too. Both return 0.
-int recoup__store_snapshot(struct recoup__store *store, struct recoup__actions *actions,
-                           int64_t now_ns, uint32_t snapshot, uint32_t coordinator, bool failed,
-                           const void *data, size_t size);
+[[nodiscard]] int recoup__store_snapshot(struct recoup__store *store,
+                                         struct recoup__actions *actions, int64_t now_ns,
+                                         uint32_t snapshot, uint32_t coordinator, bool failed,
+                                         const void *data, size_t size);
 
 // Makes sure that recording `n` records with bodies of `bytes` bytes in total takes no further
 // memory, so that the next writes of this step cannot return RECOUP_ENOMEM.
-int recoup__store_reserve(struct recoup__store *store, uint32_t n, size_t bytes);
+[[nodiscard]] int recoup__store_reserve(struct recoup__store *store, uint32_t n, size_t bytes);
 
 // True if no recovery point is to be begun now: a checkpoint waits for those that were, and would
 // never come to its boundary if always another one followed.
@@ -234,18 +239,18 @@ bool recoup__store_holds_points(const struct recoup__store *store);
 
 // Writes one record of the checkpoint under way; only from within on_checkpoint. RECOUP_ELIMIT: no
 // room now.
-int recoup__store_checkpoint_write(struct recoup__store *store, int64_t now_ns,
-                                   const struct recoup__record *record);
+[[nodiscard]] int recoup__store_checkpoint_write(struct recoup__store *store, int64_t now_ns,
+                                                 const struct recoup__record *record);
 
 // Removes every file of the store and opens it anew (result NOTHING), with the same epoch. Possible
 // in states OPENING, READING, OPEN and FAILED.
-int recoup__store_wipe(struct recoup__store *store, struct recoup__actions *actions,
-                       int64_t now_ns);
+[[nodiscard]] int recoup__store_wipe(struct recoup__store *store, struct recoup__actions *actions,
+                                     int64_t now_ns);
 
 // Writes what is accepted, closes, removes everything if `clear`; ends in state STOPPED, whatever
 // fails.
-int recoup__store_stop(struct recoup__store *store, struct recoup__actions *actions, int64_t now_ns,
-                       bool clear);
+[[nodiscard]] int recoup__store_stop(struct recoup__store *store, struct recoup__actions *actions,
+                                     int64_t now_ns, bool clear);
 
 // From now on nothing is issued, ever. An operation under way is forgotten.
 void recoup__store_leadership_lost(struct recoup__store *store);
@@ -253,14 +258,14 @@ void recoup__store_leadership_lost(struct recoup__store *store);
 void recoup__store_abandon(struct recoup__store *store, struct recoup__actions *actions);
 
 // STOPPED: why not everything was done, or 0.
-int recoup__store_end_error(const struct recoup__store *store);
+[[nodiscard]] int recoup__store_end_error(const struct recoup__store *store);
 
 uint64_t recoup__store_durable(const struct recoup__store *store);  // the watermark, 0: none
 uint64_t recoup__store_overflows(const struct recoup__store *store); // see imitation.h
 bool recoup__store_in_checkpoint(const struct recoup__store *store); // likewise
 bool recoup__store_postpones_checkpoint(const struct recoup__store *store); // likewise
 // Why recording is off; RECOUP_ETIMEDOUT while it is on.
-int recoup__store_lost_error(const struct recoup__store *store);
+[[nodiscard]] int recoup__store_lost_error(const struct recoup__store *store);
 bool recoup__store_protected(const struct recoup__store *store);    // recording works
 
 // Fills the fields of `stats` that the store knows (protected_now, protection_since_ns,
@@ -291,8 +296,8 @@ bool recoup__store_can_save(const struct recoup__store *store);
 // Whether such records fill half of limits.waiting_bytes, so that no more should be begun.
 bool recoup__store_has_state_backlog(const struct recoup__store *store);
 // Interrupts logging with RECOUP_ELIMIT because snapshots are too large. RECOUP_ENOMEM.
-int recoup__store_report_oversize(struct recoup__store *store, struct recoup__actions *actions,
-                                  int64_t now_ns);
+[[nodiscard]] int recoup__store_report_oversize(struct recoup__store *store,
+                                                struct recoup__actions *actions, int64_t now_ns);
 // Record `sequence` replaces a finish of the subtask. A replay ignores late snapshots that refer to
 // the earlier finish, so they no longer make a recovery point.
 void recoup__store_finished_again(struct recoup__store *store, uint32_t stage, uint32_t subtask,

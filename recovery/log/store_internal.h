@@ -353,7 +353,8 @@ void recoup__writer_looked(struct recoup__store *store, int64_t now_ns,
 
 // listing.c; memory for the names has been reserved
 void recoup__listing_take(struct recoup__store *store, const struct recoup_event *event);
-int recoup__listing_judge(const struct recoup__store *store, const struct recoup_event *event);
+[[nodiscard]] int recoup__listing_judge(const struct recoup__store *store,
+                                        const struct recoup_event *event);
 void recoup__listing_keep_run(struct recoup__store *store);  // flink: events.0, events.1, ...
 bool recoup__listing_mark_gaps(struct recoup__store *store);  // true if there are any
 uint32_t recoup__listing_next_index(const struct recoup__store *store);
@@ -368,15 +369,16 @@ void recoup__damage_judge(struct recoup__store *store);  // everything has been 
 void recoup__reader_init(struct recoup__store *store);
 void recoup__reader_release(struct recoup__store *store);
 void recoup__reader_start(struct recoup__store *store);
-int recoup__reader_io(struct recoup__store *store, int64_t now_ns,
-                      const struct recoup_event *event);
+[[nodiscard]] int recoup__reader_io(struct recoup__store *store, int64_t now_ns,
+                                    const struct recoup_event *event);
 void recoup__reader_timer(struct recoup__store *store, int64_t now_ns);
 void recoup__reader_again(struct recoup__store *store, int64_t now_ns);  // after OPENED_UNREAD
 
 // The writer: writer.h says what its files do.
-int recoup__writer_init(struct recoup__store *store);
+[[nodiscard]] int recoup__writer_init(struct recoup__store *store);
 void recoup__writer_release(struct recoup__store *store);
-int recoup__writer_pad(struct recoup__store *store, const struct recoup__padding *padding);
+[[nodiscard]] int recoup__writer_pad(struct recoup__store *store,
+                                     const struct recoup__padding *padding);
 // Bytes of padding behind a record with a body of `body` bytes.
 size_t recoup__writer_zeros(const struct recoup__store *store, const struct recoup__record *record,
                             size_t body);
@@ -391,10 +393,12 @@ bool recoup__writer_not_created(struct recoup__store *store, int error);
 // nothing in it has been acknowledged, and its name is used again, as after a failed creation.
 void recoup__writer_not_closed(struct recoup__store *store);
 void recoup__writer_forget_file(struct recoup__writer *writer);
-int recoup__writer_reserve(struct recoup__store *store, uint32_t n, size_t bytes);
+[[nodiscard]] int recoup__writer_reserve(struct recoup__store *store, uint32_t n, size_t bytes);
+[[nodiscard]]
 int recoup__writer_reserve_preface(struct recoup__store *store);  // for the extents that there are
-int recoup__writer_write(struct recoup__store *store, int64_t now_ns,
-                         const struct recoup__record *record, uint32_t flags, uint64_t *sequence);
+[[nodiscard]] int recoup__writer_write(struct recoup__store *store, int64_t now_ns,
+                                       const struct recoup__record *record, uint32_t flags,
+                                       uint64_t *sequence);
 void recoup__writer_io(struct recoup__store *store, int64_t now_ns, int error);
 void recoup__writer_timer(struct recoup__store *store, int64_t now_ns);
 void recoup__writer_enter(struct recoup__store *store, int64_t now_ns);  // first in every call
@@ -427,8 +431,8 @@ struct recoup__task *recoup__writer_enqueue(struct recoup__store *store, int64_t
                                             uint32_t flags);
 
 // waits.c: records that wait for snapshots
-int recoup__waits_reserve(struct recoup__store *store, uint32_t n,
-                          struct recoup__wait_item **items);
+[[nodiscard]] int recoup__waits_reserve(struct recoup__store *store, uint32_t n,
+                                        struct recoup__wait_item **items);
 void recoup__waits_add(struct recoup__store *store, const struct recoup__wait *wait);
 struct recoup__wait *recoup__waits_of(struct recoup__store *store, uint64_t sequence);
 void recoup__waits_written(struct recoup__store *store, struct recoup__wait *wait);
@@ -438,8 +442,9 @@ bool recoup__waits_only_late(const struct recoup__store *store);  // nobody hold
 void recoup__waits_timer(struct recoup__store *store, int64_t now_ns);
 void recoup__waits_report_too_large(struct recoup__store *store, int64_t now_ns);
 void recoup__waits_release(struct recoup__store *store);
-int recoup__waits_arrive(struct recoup__store *store, int64_t now_ns, uint32_t snapshot,
-                         uint32_t coordinator, bool failed, const void *data, size_t size);
+[[nodiscard]] int recoup__waits_arrive(struct recoup__store *store, int64_t now_ns,
+                                       uint32_t snapshot, uint32_t coordinator, bool failed,
+                                       const void *data, size_t size);
 
 // checkpoint of the whole job, in writer/checkpoint.c
 // Accepts one of the store's own records, for which every call of the store reserves memory.

@@ -69,8 +69,8 @@ uint64_t recoup_testing_crashes_count(const struct recoup_testing_crashes *crash
 
 // The host crashes: every open file is closed, and of what was not durable only the choice is left.
 // RECOUP_EINVAL if the choice does not fit the host's writes.
-int recoup_testing_crash(struct recoup_testing_host *host,
-                         const struct recoup_testing_choice *choice);
+RECOUP_NODISCARD int recoup_testing_crash(struct recoup_testing_host *host,
+                                          const struct recoup_testing_choice *choice);
 
 // The worst power loss (nothing survives that need not) or death of the process (the operation
 // under way has no effect).

@@ -66,8 +66,9 @@ void recoup_duties_init(struct recoup_duties *duties, const struct recoup_alloca
 void recoup_duties_release(struct recoup_duties *duties);
 
 // recoup_step(), watched. An event that breaks a duty is stepped all the same.
-int recoup_duties_step(struct recoup_duties *duties, struct recoup_job *job, int64_t now_ns,
-                       const struct recoup_event *event, struct recoup_update *update);
+RECOUP_NODISCARD int recoup_duties_step(struct recoup_duties *duties, struct recoup_job *job,
+                                        int64_t now_ns, const struct recoup_event *event,
+                                        struct recoup_update *update);
 
 // The engine starts an attempt of a subtask now (D6).
 void recoup_duties_scheduled(struct recoup_duties *duties, const struct recoup_job *job,

@@ -74,15 +74,15 @@ struct recoup_testing_host;
 // Creates a host with nothing on it, not even the store's directory. RECOUP_ENOMEM; RECOUP_EINVAL
 // for a device that contradicts itself (durable at sync without sync, an object store that is not
 // durable at close).
-int recoup_testing_host_create(const struct recoup_testing_device *device,
-                               const struct recoup_allocator *allocator,
-                               struct recoup_testing_host **host);
+RECOUP_NODISCARD int recoup_testing_host_create(const struct recoup_testing_device *device,
+                                                const struct recoup_allocator *allocator,
+                                                struct recoup_testing_host **host);
 void recoup_testing_host_destroy(struct recoup_testing_host *host); // accepts NULL
 
 // A second host in the same state, with the same fault armed; an operation under way is copied, its
 // data excepted (see recoup_testing_interrupt). RECOUP_ENOMEM.
-int recoup_testing_host_copy(const struct recoup_testing_host *host,
-                             struct recoup_testing_host **copy);
+RECOUP_NODISCARD int recoup_testing_host_copy(const struct recoup_testing_host *host,
+                                              struct recoup_testing_host **copy);
 
 const struct recoup_testing_device *recoup_testing_device(const struct recoup_testing_host *host);
 
@@ -102,12 +102,14 @@ void recoup_testing_device_init(struct recoup_testing_device *device,
 // it points to stays valid until the next call on this host. An operation on a file that is not
 // open reports RECOUP_ENOENT, no memory RECOUP_ENOMEM. An action that is no operation:
 // RECOUP_EINVAL is returned, else 0.
-int recoup_testing_perform(struct recoup_testing_host *host, const struct recoup_action *action,
-                           struct recoup_event *event);
+RECOUP_NODISCARD int recoup_testing_perform(struct recoup_testing_host *host,
+                                            const struct recoup_action *action,
+                                            struct recoup_event *event);
 
 // The operation `action` is under way when a crash comes: it may have happened or not. Only
 // recoup_testing_crash(), _copy, _hash and the enumerator may follow. Its bytes are copied.
-int recoup_testing_interrupt(struct recoup_testing_host *host, const struct recoup_action *action);
+RECOUP_NODISCARD int recoup_testing_interrupt(struct recoup_testing_host *host,
+                                              const struct recoup_action *action);
 
 // Arms a fault (replacing the one before), or disarms it with NULL.
 void recoup_testing_fail(struct recoup_testing_host *host,
@@ -124,8 +126,8 @@ const char *recoup_testing_file_name(const struct recoup_testing_host *host, uin
 const uint8_t *recoup_testing_file_bytes(const struct recoup_testing_host *host, uint32_t file,
                                          uint64_t *size);
 // Puts a durable file there, replacing one of that name. RECOUP_ENOMEM, RECOUP_ELIMIT.
-int recoup_testing_file_put(struct recoup_testing_host *host, const char *name, const void *bytes,
-                            uint64_t size);
+RECOUP_NODISCARD int recoup_testing_file_put(struct recoup_testing_host *host, const char *name,
+                                             const void *bytes, uint64_t size);
 
 // A hash of names and bytes, as a client finds them; independent of the order of creation.
 void recoup_testing_hash(const struct recoup_testing_host *host, uint8_t hash[16]);

@@ -45,8 +45,9 @@ struct recoup_host_report {
 
 // Fills the report. Returns 0 if the check could be made (with or without findings), RECOUP_ENOMEM
 // or RECOUP_EINVAL.
-int recoup_host_check(const struct recoup_checked_host *host,
-                      const struct recoup_allocator *allocator, struct recoup_host_report *report);
+RECOUP_NODISCARD int recoup_host_check(const struct recoup_checked_host *host,
+                                       const struct recoup_allocator *allocator,
+                                       struct recoup_host_report *report);
 
 #ifdef __cplusplus
 }

@@ -58,20 +58,20 @@ struct recoup_testing_host {
 };
 
 // Appends `size` bytes to a file's content. RECOUP_ENOMEM or RECOUP_ELIMIT: unchanged.
-int testing_file_append(struct recoup_testing_host *host, struct testing_file *file,
-                        const void *bytes, uint64_t size);
+[[nodiscard]] int testing_file_append(struct recoup_testing_host *host, struct testing_file *file,
+                                      const void *bytes, uint64_t size);
 // Gives a slot back.
 void testing_file_release(struct recoup_testing_host *host, struct testing_file *file);
 // Notes a write that is not durable. RECOUP_ENOMEM.
-int testing_write_note(struct recoup_testing_host *host, enum testing_write_kind kind,
-                       uint32_t file, uint64_t offset, uint64_t size);
+[[nodiscard]] int testing_write_note(struct recoup_testing_host *host, enum testing_write_kind kind,
+                                     uint32_t file, uint64_t offset, uint64_t size);
 // A file by the name that a client finds, or that it has open (an object's name is not there yet);
 // NULL if there is none.
 struct testing_file *testing_find(struct recoup_testing_host *host, const char *name);
 struct testing_file *testing_find_open(struct recoup_testing_host *host, const char *name);
 uint32_t testing_index(const struct recoup_testing_host *host, const struct testing_file *file);
 // The effect of CREATE.
-int testing_create(struct recoup_testing_host *host, const char *name);
+[[nodiscard]] int testing_create(struct recoup_testing_host *host, const char *name);
 // Frees slots that nobody can see any more.
 void testing_collect(struct recoup_testing_host *host);
 

@@ -326,7 +326,7 @@ static void simulate(enum model_storage_kind kind, enum recoup_durable_at durabl
         assert_non_null(s);
         world_of(&s->test, 1, 1);
         s->test.config.options.recovery_enabled = false; // its master does no I/O
-        s->test.config.storage.kind = kind;
+        use_storage(&s->test.config, kind);
         s->test.config.storage.durable_at = durable_at;
         (void)stage(&s->test, "long", 1, constant(1000000 * SECOND));
         step_begin(&s->run, &s->test);

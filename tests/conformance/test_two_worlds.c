@@ -507,7 +507,7 @@ static void set_up(struct model_test *t, const struct case_of *c)
     recoup_options_init(&t->config.options, c->profile);
     t->config.options.snapshot_min_pause_ns = INT64_C(180000000000);
     t->config.options.recovery_enabled = true;
-    t->config.storage.kind = c->kind;
+    use_storage(&t->config, c->kind);
     t->config.storage.durable_at = c->durable_at;
     scan = stage(t, "scan", 16, exponential(3 * SECOND));
     source(t, scan, 64, true);

@@ -2,6 +2,7 @@
 #include "models/support_model.h"
 
 #include "check.h"
+#include "loader/storage_profiles.h"
 
 struct sim_law constant(int64_t value)
 {
@@ -215,4 +216,10 @@ void no_findings(const struct model_test *t)
                     t->result.findings[i].hazard != NULL ? t->result.findings[i].hazard : "-",
                     t->result.findings[i].message);
     assert_u64(t->result.findings_total, 0);
+}
+
+void use_storage(struct model_config *config, enum model_storage_kind kind)
+{
+    config->storage.kind = kind;
+    config->storage.traits = scenario_storage_profile(kind)->storage.traits;
 }

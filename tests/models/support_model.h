@@ -25,6 +25,8 @@ struct model_test {
 // detect 0, start 0.
 void world_of(struct model_test *t, uint32_t workers, uint32_t slots);
 void world_drop(struct model_test *t);
+// Gives the storage the traits of a kind, but none of its latencies or prices.
+void use_storage(struct model_config *config, enum model_storage_kind kind);
 
 struct sim_law constant(int64_t value);
 struct sim_law exponential(int64_t mean);

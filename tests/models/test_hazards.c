@@ -185,7 +185,7 @@ static void H4_who_was_sent_nothing_acknowledges_nothing(void **state)
 
 static void object_store(struct model_test *t)
 {
-    t->config.storage.kind = MODEL_STORAGE_S3;
+    use_storage(&t->config, MODEL_STORAGE_S3);
     t->config.storage.durable_at = RECOUP_DURABLE_AT_CLOSE;
 }
 

@@ -178,7 +178,7 @@ static void build_constant(const struct drawn *d, struct model_test *t)
     if (c->ha.kind != MODEL_HA_FIXED && c->ha.kind != MODEL_HA_NONE)
         c->ha = (struct model_ha){.kind = MODEL_HA_FIXED, .detect = constant(15 * SECOND)};
     if (c->storage.durable_at == RECOUP_DURABLE_AT_CLOSE) {
-        c->storage.kind = MODEL_STORAGE_HDFS;
+        use_storage(c, MODEL_STORAGE_HDFS);
         c->storage.durable_at = RECOUP_DURABLE_AT_FLUSH;
     }
     c->cluster.reconnect_given = true;
@@ -999,7 +999,7 @@ static void AnIncompleteCheckpointIsNoHole(void **state)
         t.config.options.snapshot_min_pause_ns = 0;
         t.config.options.write_buffer_bytes = 300;
         t.config.engine.accept_ns = 1000 * SECOND; // a recovery outlasts the errors
-        t.config.storage.kind = MODEL_STORAGE_POSIX;
+        use_storage(&t.config, MODEL_STORAGE_POSIX);
         t.config.storage.durable_at = RECOUP_DURABLE_AT_SYNC;
         for (int op = 0; op < MODEL_STORAGE_OPS; op++)
             t.config.storage.latency[op] = constant(2 * SECOND);
@@ -1063,7 +1063,7 @@ static void AMarkTakesAFinishOutOfTheBoundary(void **state)
             t.config.cluster.slots = 3;
             t.config.options.flush_interval_ns = 3 * SECOND;
             t.config.options.snapshot_min_pause_ns = 180 * SECOND;
-            t.config.storage.kind = MODEL_STORAGE_NFS;
+            use_storage(&t.config, MODEL_STORAGE_NFS);
             t.config.storage.durable_at = RECOUP_DURABLE_AT_SYNC;
             for (int op = 0; op < MODEL_STORAGE_OPS; op++)
                 t.config.storage.latency[op] = constant(SECOND / 2);

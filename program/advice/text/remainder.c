@@ -180,17 +180,15 @@ static void describe_kept_faults(const struct scenario *scenario, struct util_te
 
 static void describe_assumed_storage(const struct advice *advice, struct util_text *text)
 {
-    static const char *const names[MODEL_STORAGE_KINDS] = {[MODEL_STORAGE_NFS] = "NFS",
-                                                           [MODEL_STORAGE_HDFS] = "HDFS",
-                                                           [MODEL_STORAGE_S3] = "S3",
-                                                           [MODEL_STORAGE_GCS] = "GCS"};
     const struct scenario *scenario = &advice->job.scenario;
     const struct hazard_context context = advice_context_with_plan(advice);
     const struct scenario_flink_value directory =
         hazard_lookup(&context, CONFIG_MASTER, KEY_STORAGE_DIR);
     const struct scenario_storage_scheme *scheme =
         directory.is_set ? scenario_storage_scheme_of(directory.text) : NULL;
-    const char *name = names[scheme != NULL ? scheme->kind : scenario->config.storage.kind];
+    const char *name =
+        scenario_storage_profile(scheme != NULL ? scheme->kind : scenario->config.storage.kind)
+            ->title;
 
     if (name != NULL && !hazard_names_storage(scenario) &&
         (!directory.is_set || strstr(directory.text, HAZARD_PLACEHOLDER) != NULL) &&

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "experiment/run/assumptions.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -46,11 +45,8 @@ void run_describe_assumed_storage(const struct scenario *scenario, struct util_t
         !has_origin(scenario, "storage.profile", SCENARIO_PRESET)) {
         return;
     }
-    util_text_format(text, "%sThe event log is on ", text->size > 0 ? " " : "");
-    for (const char *at = scenario_storage_profile(storage->kind)->name; *at != '\0'; at++) {
-        util_text_char(text, (char)toupper((unsigned char)*at));
-    }
-    util_text_add(text, " (storage.profile).");
+    util_text_format(text, "%sThe event log is on %s (storage.profile).", text->size > 0 ? " " : "",
+                     scenario_storage_profile(storage->kind)->title);
     if (storage->durable_at == RECOUP_DURABLE_AT_CLOSE &&
         !has_origin(scenario, "storage.flush", SCENARIO_DEFAULT)) {
         util_text_add(text, " A flush persists nothing there.");

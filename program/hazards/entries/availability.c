@@ -82,14 +82,9 @@ static bool suits_scenario(const struct hazard_context *context, const char *uri
 // The scheme of the storage that the scenario names, or NULL if any would do.
 static const char *named_scheme(const struct hazard_context *context)
 {
-    static const char *const uris[MODEL_STORAGE_KINDS] = {[MODEL_STORAGE_POSIX] = "file:",
-                                                          [MODEL_STORAGE_NFS] = "file:",
-                                                          [MODEL_STORAGE_HDFS] = "hdfs:",
-                                                          [MODEL_STORAGE_S3] = "s3:",
-                                                          [MODEL_STORAGE_GCS] = "gs:"};
-
-    return hazard_names_storage(context->scenario) ? uris[context->scenario->config.storage.kind]
-                                                   : NULL;
+    return hazard_names_storage(context->scenario)
+               ? scenario_storage_profile(context->scenario->config.storage.kind)->scheme
+               : NULL;
 }
 
 // A placeholder on the kind of storage that the scenario or the file shows, or else that the

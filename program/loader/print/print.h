@@ -10,7 +10,8 @@
 
 // Runs `body` with a loader whose memory is released afterwards. Returns 0, or -1 when writing
 // failed or memory ran out.
-int scenario_print_with(FILE *out, void (*body)(struct scenario_loader *loader, FILE *out));
+[[nodiscard]] int scenario_print_with(FILE *out,
+                                      void (*body)(struct scenario_loader *loader, FILE *out));
 void scenario_print_json_text(FILE *out, const char *text);      // with quotes; null for NULL
 // Parts of a JSON Schema: `"enum": [...]` of "a|b"; the name "job-stages-source" of a section's
 // path "job.stages[].source", and a reference to it.

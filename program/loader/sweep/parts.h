@@ -377,18 +377,21 @@ const char *const *sweep_list_sets(struct sweep_reader *reader, struct sweep_sel
                                    uint32_t *count);
 // Loads the selected scenario. `failure_set` is a result of sweep_failure_set, or NULL. `seed` may
 // be NULL.
-int sweep_load(const struct sweep_reader *reader, struct sweep_selection selection,
-               const char *failure_set, const uint64_t *seed, struct scenario *scenario);
+[[nodiscard]] int sweep_load(const struct sweep_reader *reader, struct sweep_selection selection,
+                             const char *failure_set, const uint64_t *seed,
+                             struct scenario *scenario);
 // scenario_release, for memory's cleanup.
 void sweep_release_scenario(void *scenario);
 // A scenario in which one change has been made.
-int sweep_load_change(const struct sweep_reader *reader, uint32_t tree,
-                      const struct scenario_change *change, struct scenario *scenario);
+[[nodiscard]] int sweep_load_change(const struct sweep_reader *reader, uint32_t tree,
+                                    const struct scenario_change *change,
+                                    struct scenario *scenario);
 
 // Loads with a test's wish: the allocation `fail_at` (from 1) fails; 0: none. `allocations` (may be
 // NULL) receives how many there were. `text` NULL: read the file.
-int sweep_load_counted(struct scenario_sweep *sweep, const char *path, const char *text,
-                       size_t size, uint64_t fail_at, uint64_t *allocations);
+[[nodiscard]] int sweep_load_counted(struct scenario_sweep *sweep, const char *path,
+                                     const char *text, size_t size, uint64_t fail_at,
+                                     uint64_t *allocations);
 
 // --- where.c -------------------------------------------------------------------------------------
 

@@ -166,10 +166,10 @@ struct scenario_sweep {
 // Loads and expands the sweep file at `path`. Returns SCENARIO_OK, SCENARIO_INVALID (`errors` says
 // why: the sweep file's line where a value does not load) or SCENARIO_ENOMEM. `sweep` is always to
 // be released. Nothing of it changes afterwards; what the files say later does not matter.
-int scenario_sweep_load(struct scenario_sweep *sweep, const char *path);
+[[nodiscard]] int scenario_sweep_load(struct scenario_sweep *sweep, const char *path);
 // The same from text in memory; `file` is the name used in messages and the folder of paths.
-int scenario_sweep_parse(struct scenario_sweep *sweep, const char *file, const char *text,
-                         size_t size);
+[[nodiscard]] int scenario_sweep_parse(struct scenario_sweep *sweep, const char *file,
+                                       const char *text, size_t size);
 // Converts the file at `path` to a scenario if it is a recorded job. Leaves both texts empty for
 // any other file. Returns a warning about the job, or NULL.
 typedef const char *scenario_importer(const char *path, struct util_text *scenario,
@@ -202,11 +202,12 @@ struct scenario_sweep_source {                // only `path` is required
     struct scenario_sweep_flags flags;
 };
 // Loads a sweep from any such source. Returns as scenario_sweep_load does.
-int scenario_sweep_import(struct scenario_sweep *sweep, const struct scenario_sweep_source *source);
+[[nodiscard]] int scenario_sweep_import(struct scenario_sweep *sweep,
+                                        const struct scenario_sweep_source *source);
 // Loads an advised sweep again, from the text that it has read. `source` is that of the first load,
 // with a plan.
-int scenario_sweep_add_plan(struct scenario_sweep *sweep,
-                            const struct scenario_sweep_source *source);
+[[nodiscard]] int scenario_sweep_add_plan(struct scenario_sweep *sweep,
+                                          const struct scenario_sweep_source *source);
 void scenario_sweep_release(struct scenario_sweep *sweep); // accepts a zeroed sweep
 
 // --- roles ---------------------------------------------------------------------------------------
@@ -224,8 +225,9 @@ bool scenario_point_lacks_fixes(const struct scenario_sweep *sweep, uint32_t poi
 // them scenario_reseed changes the seed. `sweep` must outlive `scenario`, which is always to be
 // released. Files that the scenario names by path (a `trace:`) are read again; SCENARIO_INVALID
 // with a message when what they say has changed.
-int scenario_point_load(const struct scenario_sweep *sweep, const struct scenario_point *point,
-                        uint64_t seed, struct scenario *scenario);
+[[nodiscard]] int scenario_point_load(const struct scenario_sweep *sweep,
+                                      const struct scenario_point *point, uint64_t seed,
+                                      struct scenario *scenario);
 
 // Replication r's seed, 0 to 2^63 - 1. Under common random numbers it is the same for every point,
 // else it comes from the point's key; never from a position, so that points and values may be
@@ -253,12 +255,14 @@ struct scenario_where {
 
 // Parses `text`; `name` is what messages call it ("--where"). Returns as scenario_sweep_load does.
 // `where` is always to be released; `sweep` must outlive it.
-int scenario_where_parse(struct scenario_where *where, const struct scenario_sweep *sweep,
-                         const char *name, const char *text);
+[[nodiscard]] int scenario_where_parse(struct scenario_where *where,
+                                       const struct scenario_sweep *sweep, const char *name,
+                                       const char *text);
 // The same for axes from elsewhere, which must outlive `where`. It reads their name, kind and unit,
 // and the text, label and number of their values.
-int scenario_where_parse_axes(struct scenario_where *where, const struct scenario_axis *axes,
-                              uint32_t n_axes, const char *name, const char *text);
+[[nodiscard]] int scenario_where_parse_axes(struct scenario_where *where,
+                                            const struct scenario_axis *axes, uint32_t n_axes,
+                                            const char *name, const char *text);
 // Evaluates the expression. It reads only `point->values`.
 bool scenario_where_holds(const struct scenario_where *where, const struct scenario_point *point);
 void scenario_where_release(struct scenario_where *where); // accepts a zeroed one
@@ -277,8 +281,8 @@ void scenario_point_command(const struct scenario_point *point, struct util_text
 
 // Every key of a sweep file: as text, as docs/reference/sweep.md, as the JSON Schema
 // scenarios/sweep-schema.json (`recoup list sweep`). 0 or -1.
-int scenario_sweep_print_keys(FILE *out);
-int scenario_sweep_print_markdown(FILE *out);
-int scenario_sweep_print_schema(FILE *out);
+[[nodiscard]] int scenario_sweep_print_keys(FILE *out);
+[[nodiscard]] int scenario_sweep_print_markdown(FILE *out);
+[[nodiscard]] int scenario_sweep_print_schema(FILE *out);
 
 #endif

@@ -161,7 +161,7 @@ static void fs_prepare(struct fs *fs, enum model_storage_kind kind,
 {
     world_of(&fs->t, 1, 1);
     fs->t.config.options.recovery_enabled = false;
-    fs->t.config.storage.kind = kind;
+    use_storage(&fs->t.config, kind);
     fs->t.config.storage.durable_at = durable_at;
     (void)stage(&fs->t, "long", 1, constant(1000000 * SECOND));
     fs->operation = 0;
