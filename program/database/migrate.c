@@ -19,9 +19,9 @@
 #include "util/allocate.h"
 #include "util/secrets.h"
 
-_Static_assert(RUN_COLUMN_COUNT == 59 && DATABASE_VERSION == 16,
+_Static_assert(RUN_COLUMN_COUNT == 59 && RUN_COST_COUNT == 12 && DATABASE_VERSION == 16,
                "Stored databases get a new column only with a new version. Raise "
-               "DATABASE_VERSION in database.h, and then update both numbers here.");
+               "DATABASE_VERSION in database.h, and then update the numbers here.");
 
 // A metric that the earlier version did not know stays null in its runs.
 static void add_missing_columns(struct database *database)

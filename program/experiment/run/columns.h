@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The scalars of a run's result as columns of the table `run`: every number of its JSON, with the
-// path joined by `_` (docs/sql.md). The table, its rows and its tests come from this list.
+// path joined by `_` (docs/sql.md). The table, its rows and that JSON come from this list.
 #ifndef RECOUP_EXPERIMENT_RUN_COLUMNS_H
 #define RECOUP_EXPERIMENT_RUN_COLUMNS_H
 

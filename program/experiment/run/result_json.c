@@ -2,6 +2,7 @@
 #include "experiment/run/result_json.h"
 
 #include "experiment/run/bounds.h"
+#include "experiment/run/columns.h"
 #include "experiment/run/cost.h"
 #include "experiment/run/cut_off.h"
 #include "experiment/run/diagnosis.h"
@@ -10,8 +11,43 @@
 #include "hazards/print.h"
 #include "loader/times.h"
 #include "util/json.h"
+#include "util/names.h"
 
 #define RESULT_SCHEMA 1
+
+// The objects that hold the columns, by the beginning of their names. The first match counts.
+static const char *const prefixes[] = {"job_",          "io_event_store_", "io_replay_",
+                                       "io_requests_",  "io_backlog_loss_", "io_faultless_",
+                                       "io_",           "protection_",     "jobmanager_",
+                                       "taskmanager_",  "history_",        ""};
+
+// Writes the columns of one of those objects as members of the open one.
+static void write_columns(const struct run_view *run, const char *prefix, struct util_json *json)
+{
+    struct run_value values[RUN_COLUMN_COUNT];
+
+    run_columns_fill(run, values);
+    for (uint32_t i = 0; i < RUN_COLUMN_COUNT; i++) {
+        const char *name = run_column(i)->name;
+        const char *const *own = prefixes;
+
+        while (!util_starts_with(name, *own)) {
+            own++;
+        }
+        if (strcmp(*own, prefix) == 0) {
+            util_json_put_optional(json, name + strlen(prefix), !values[i].null, values[i].value);
+        }
+    }
+}
+
+// Writes an object that has only columns.
+static void write_object(const struct run_view *run, const char *key, const char *prefix,
+                         struct util_json *json)
+{
+    util_json_put_object(json, key);
+    write_columns(run, prefix, json);
+    util_json_end_object(json);
+}
 
 static void write_identity(const struct run_view *run, struct util_json *json)
 {
@@ -23,7 +59,7 @@ static void write_identity(const struct run_view *run, struct util_json *json)
     util_json_put_string(json, "scenario", run->scenario->name);
     util_json_put_string(json, "profile", run_scenario_profile(run->scenario));
     util_json_put_u64(json, "seed", run->scenario->config.seed);
-    util_json_put_u64(json, "events", r->events);
+    write_columns(run, "", json);
     util_json_put_hex(json, "fingerprint", r->fingerprint, sizeof(r->fingerprint));
     util_json_put_object(json, "fingerprint_layers");
     for (size_t i = 0; i < sizeof(r->layers) / sizeof(r->layers[0]); i++) {
@@ -44,26 +80,8 @@ static void write_job(const struct run_view *run, struct util_json *json)
     util_json_put_string(json, "outcome", model_outcome_name(model_result_outcome(r)));
     run_diagnosis_json(&r->diagnosis, json);
     run_cut_off_json(&outcomes, json);
-    util_json_put_i64(json, "makespan_ns", r->makespan_ns);
-    util_json_put_optional(json, "faultless_makespan_ns", run->faultless_known,
-                           run->faultless_makespan_ns);
-    util_json_put_optional(json, "delay_ns", run->faultless_known,
-                           r->makespan_ns - run->faultless_makespan_ns);
+    write_columns(run, "job_", json);
     util_json_put_optional(json, "effective_delay_ns", effective_known, effective_ns);
-    util_json_put_u64(json, "tasks", r->tasks);
-    util_json_put_u64(json, "attempts", r->attempts);
-    util_json_put_u64(json, "tasks_rerun", r->tasks_rerun);
-    util_json_put_u64(json, "tasks_duplicated", r->tasks_duplicated);
-    util_json_put_u64(json, "splits_missing", r->splits_missing);
-    util_json_put_u64(json, "leftover_writers", r->leftover_writers);
-    util_json_put_u64(json, "wrong_output", model_has_wrong_output(r));
-    util_json_put_u64(json, "failovers", r->n_failovers);
-    util_json_put_i64(json, "outage_ns", r->outage_ns);
-    util_json_put_u64(json, "finished_forgotten", r->finished_forgotten);
-    util_json_put_i64(json, "busy_ns", r->busy_ns);
-    util_json_put_i64(json, "useful_ns", r->useful_ns);
-    util_json_put_i64(json, "lost_work_ns", r->lost_ns);
-    util_json_put_i64(json, "orphaned_ns", r->orphaned_ns);
     util_json_end_object(json);
 }
 
@@ -114,89 +132,17 @@ static void write_failovers(const struct model_result *r, struct util_json *json
     util_json_end_array(json);
 }
 
-static void write_event_store(const struct model_result *r, struct util_json *json)
+static void write_io(const struct run_view *run, struct util_json *json)
 {
-    util_json_put_object(json, "event_store");
-    util_json_put_u64(json, "events", r->io.events);
-    util_json_put_u64(json, "bytes", r->io.bytes);
-    util_json_put_u64(json, "appends", r->io.appends);
-    util_json_put_u64(json, "flushes", r->io.flushes);
-    util_json_put_u64(json, "syncs", r->io.syncs);
-    util_json_put_u64(json, "files", r->io.files);
-    util_json_put_u64(json, "snapshots", r->io.snapshots);
-    util_json_put_u64(json, "snapshot_bytes", r->io.snapshot_bytes);
-    util_json_put_i64(json, "lag_ns", r->io.lag_ns);
-    util_json_end_object(json);
-}
-
-static void write_backlog_loss(const struct model_result *r, struct util_json *json)
-{
-    util_json_put_object(json, "backlog_loss");
-    util_json_put_i64(json, "pause_ns", r->io.backlog_loss_ns[MODEL_BACKLOG_PAUSE]);
-    util_json_put_i64(json, "interval_ns", r->io.backlog_loss_ns[MODEL_BACKLOG_INTERVAL]);
-    util_json_put_i64(json, "buffer_ns", r->io.backlog_loss_ns[MODEL_BACKLOG_BUFFER]);
-    util_json_put_i64(json, "storage_ns", r->io.backlog_loss_ns[MODEL_BACKLOG_STORAGE]);
-    util_json_end_object(json);
-}
-
-static void write_io(const struct model_result *r, struct util_json *json)
-{
-    static const enum model_storage_op ops[] = {
-        MODEL_STORAGE_CREATE, MODEL_STORAGE_APPEND, MODEL_STORAGE_FLUSH,
-        MODEL_STORAGE_SYNC,   MODEL_STORAGE_CLOSE,  MODEL_STORAGE_READ,
-        MODEL_STORAGE_LIST,   MODEL_STORAGE_REMOVE, MODEL_STORAGE_MKDIR};
-
     util_json_put_object(json, "io");
-    write_event_store(r, json);
-    util_json_put_object(json, "replay");
-    util_json_put_u64(json, "bytes", r->io.replay_bytes);
-    util_json_put_u64(json, "reads", r->io.replay_reads);
-    util_json_end_object(json);
-    util_json_put_object(json, "requests");
-    for (size_t i = 0; i < sizeof(ops) / sizeof(ops[0]); i++) {
-        util_json_put_u64(json, model_storage_op_name(ops[i]), r->io.requests[ops[i]]);
+    write_object(run, "event_store", "io_event_store_", json);
+    write_object(run, "replay", "io_replay_", json);
+    write_object(run, "requests", "io_requests_", json);
+    write_columns(run, "io_", json);
+    write_object(run, "backlog_loss", "io_backlog_loss_", json);
+    if (run->result->faultless_io.is_known) {
+        write_object(run, "faultless", "io_faultless_", json);
     }
-    util_json_end_object(json);
-    util_json_put_u64(json, "server_requests", r->io.server_requests);
-    util_json_put_u64(json, "cost_nanousd", r->io.cost_nanousd);
-    util_json_put_u64(json, "overflows", r->io.overflows);
-    write_backlog_loss(r, json);
-    if (r->faultless_io.is_known) {
-        util_json_put_object(json, "faultless");
-        util_json_put_u64(json, "event_store_bytes", r->faultless_io.bytes);
-        util_json_put_u64(json, "server_requests", r->faultless_io.server_requests);
-        util_json_put_u64(json, "cost_nanousd", r->faultless_io.cost_nanousd);
-        util_json_end_object(json);
-    }
-    util_json_end_object(json);
-}
-
-static void write_protection(const struct model_result *r, struct util_json *json)
-{
-    util_json_put_object(json, "protection");
-    util_json_put_i64(json, "recording_ns", r->recording_ns);
-    util_json_put_i64(json, "unprotected_ns", r->unprotected_ns);
-    util_json_end_object(json);
-}
-
-static void write_jobmanager(const struct model_result *r, struct util_json *json)
-{
-    const struct {
-        const char *key;
-        uint64_t bytes;
-    } sizes[] = {{"heap_needed_bytes", r->jobmanager.heap_needed_bytes},
-                 {"heap_peak_bytes", r->jobmanager.heap_peak_bytes},
-                 {"heap_replayed_bytes", r->jobmanager.heap_replayed_bytes},
-                 {"heap_limit_bytes", r->jobmanager.heap_limit_bytes}};
-
-    util_json_put_object(json, "jobmanager");
-    for (size_t i = 0; i < sizeof(sizes) / sizeof(sizes[0]); i++) {
-        util_json_put_optional(json, sizes[i].key, sizes[i].bytes != 0, (int64_t)sizes[i].bytes);
-    }
-    util_json_put_u64(json, "partition_report_bytes", r->jobmanager.partition_report_bytes);
-    util_json_end_object(json);
-    util_json_put_object(json, "taskmanager");
-    util_json_put_u64(json, "shuffle_peak_bytes", r->shuffle_peak_bytes);
     util_json_end_object(json);
 }
 
@@ -243,14 +189,14 @@ static void write_faults(const struct run_view *run, struct util_json *json)
     util_json_end_array(json);
 }
 
-static void write_history(const struct model_result *r, struct util_json *json)
+static void write_history(const struct run_view *run, struct util_json *json)
 {
+    const struct model_result *r = run->result;
+
     if (r->history.has_start) {
         util_json_put_object(json, "history");
         util_json_put_string(json, "start", scenario_time_text(r->history.start_ns).text);
-        util_json_put_i64(json, "start_ns", r->history.start_ns);
-        util_json_put_u64(json, "failures", r->history.failures);
-        util_json_put_optional(json, "weight_nano", r->history.is_weighted, r->history.weight_nano);
+        write_columns(run, "history_", json);
         util_json_end_object(json);
     }
 }
@@ -383,11 +329,12 @@ void run_view_json(const struct run_view *run, struct util_text *text)
     write_job(run, &json);
     write_lost_work(run->result, &json);
     write_failovers(run->result, &json);
-    write_io(run->result, &json);
-    write_protection(run->result, &json);
-    write_jobmanager(run->result, &json);
+    write_io(run, &json);
+    write_object(run, "protection", "protection_", &json);
+    write_object(run, "jobmanager", "jobmanager_", &json);
+    write_object(run, "taskmanager", "taskmanager_", &json);
     write_faults(run, &json);
-    write_history(run->result, &json);
+    write_history(run, &json);
     write_findings(run, &json);
     run_judgement_json(&judgement, &json);
     run_judgement_release(&judgement);
