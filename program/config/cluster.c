@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "config/parts.h"
+#include "util/digits.h"
 #include "util/names.h"
 #include "util/secrets.h"
 
@@ -62,12 +63,9 @@ enum config_style config_manifest_style(const struct config_reader *reader)
 
 uint32_t config_count(const char *text, uint32_t fallback)
 {
-    uint32_t count = 0;
-    const char *at = text;
-    for (; *at >= '0' && *at <= '9' && count < 1000000; at++) {
-        count = count * 10 + (uint32_t)(*at - '0');
-    }
-    return at != text && *at == '\0' ? count : fallback;
+    uint64_t count;
+    const size_t size = util_read_digits(text, SIZE_MAX, &count);
+    return size > 0 && text[size] == '\0' && count < 10000000 ? (uint32_t)count : fallback;
 }
 
 void config_complain(struct config_reader *reader, bool is_error, uint32_t line, uint32_t column,

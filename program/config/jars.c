@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "config/parts.h"
+#include "util/digits.h"
 #include "util/names.h"
 
 #define DIGITS "0123456789"
@@ -13,14 +14,12 @@
 // Takes a number of one or two digits, and the separator after it.
 static bool take_number(const char **at, char separator, unsigned *number)
 {
-    size_t size = strspn(*at, DIGITS);
-    if (size == 0 || size > 2 || (*at)[size] != separator) {
+    uint64_t value;
+    size_t size = util_read_digits(*at, 2, &value);
+    if (size == 0 || (*at)[size] != separator) {
         return false;
     }
-    *number = 0;
-    for (size_t i = 0; i < size; i++) {
-        *number = *number * 10 + (unsigned)((*at)[i] - '0');
-    }
+    *number = (unsigned)value;
     *at += size + 1;
     return true;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "config/config.h"
+#include "util/digits.h"
 
 #define DIGITS "0123456789"
 
@@ -36,11 +37,9 @@ struct flink_release flink_release_read(const char *text)
 {
     const unsigned version = config_version_number(text);
     const char *digit = version != 0 ? find_patch(text) : NULL;
-    struct flink_release release = {version, digit != NULL ? 0 : -1};
-    for (; digit != NULL && *digit >= '0' && *digit <= '9'; digit++) {
-        release.patch = release.patch * 10 + (*digit - '0');
-    }
-    return release;
+    uint64_t patch = 0;
+    const bool has_patch = digit != NULL && util_read_digits(digit, 2, &patch) > 0;
+    return (struct flink_release){version, has_patch ? (int)patch : -1};
 }
 
 bool flink_release_is_exact(const char *text)

@@ -3,40 +3,28 @@
 // The views of the database. They are rebuilt when a sweep is added, since the axes of the sweeps
 // are columns of them.
 #include <ctype.h>
+#include <stdarg.h>
 #include <string.h>
 
 #include "database/definition.h"
 #include "database/parts.h"
 #include "database/query.h"
+#include "util/allocate.h"
 
 static const char *const view_names[] = {
     "v_summary_failover", "v_summary",        "v_run",       "v_fault", "v_point", "v_setting",
     "v_advice",           "v_advice_failure", "v_advice_run"};
 
-// A name between double quotes, those in it doubled.
-static void add_identifier(struct util_text *sql, const char *prefix, const char *name)
+// Appends SQL as formatted by SQLite, in which %w is a name between double quotes and %Q a string.
+static void add_quoted(struct util_text *sql, const char *format, ...)
 {
-    util_text_add(sql, "\"");
-    util_text_add(sql, prefix);
-    for (; *name != '\0'; name++) {
-        util_text_char(sql, *name);
-        if (*name == '"') {
-            util_text_char(sql, *name);
-        }
-    }
-    util_text_add(sql, "\"");
-}
+    va_list arguments;
 
-static void add_literal(struct util_text *sql, const char *text)
-{
-    util_text_char(sql, '\'');
-    for (; *text != '\0'; text++) {
-        util_text_char(sql, *text);
-        if (*text == '\'') {
-            util_text_char(sql, *text);
-        }
-    }
-    util_text_char(sql, '\'');
+    va_start(arguments, format);
+    char *text = sqlite3_vmprintf(format, arguments);
+    va_end(arguments);
+    util_text_add(sql, util_allocated(text));
+    sqlite3_free(text);
 }
 
 // One column per name of an axis: its number, or its text where it has none. An axis that is named
@@ -55,15 +43,13 @@ static void add_axes(struct database *database, struct util_text *columns, struc
         const char *name = database_column_text(s.statement, 0);
         const char *prefix = sqlite3_column_int(s.statement, 1) != 0 ? "axis_" : "";
 
-        util_text_add(columns, ", (SELECT coalesce(axis_value.value, axis_value.text)"
-                               " FROM axis JOIN axis_value ON axis_value.axis_id = axis.id"
-                               " AND axis_value.point_id = point.id"
-                               " WHERE axis.sweep_id = point.sweep_id AND axis.name = ");
-        add_literal(columns, name);
-        util_text_add(columns, ") AS ");
-        add_identifier(columns, prefix, name);
-        util_text_add(names, ", v_point.");
-        add_identifier(names, prefix, name);
+        add_quoted(columns,
+                   ", (SELECT coalesce(axis_value.value, axis_value.text)"
+                   " FROM axis JOIN axis_value ON axis_value.axis_id = axis.id"
+                   " AND axis_value.point_id = point.id"
+                   " WHERE axis.sweep_id = point.sweep_id AND axis.name = %Q) AS \"%w%w\"",
+                   name, prefix, name);
+        add_quoted(names, ", v_point.\"%w%w\"", prefix, name);
     }
     database_statement_release(&s);
 }
@@ -121,7 +107,7 @@ static void add_settings(struct database *database, struct util_text *columns,
                          " ELSE coalesce(value, text) END FROM axis_value JOIN axis"
                          " ON axis.id = axis_id WHERE point_id = point.id AND axis_id IN (%s)) AS ",
                          database_column_text(s.statement, 1));
-        add_identifier(columns, "", database_column_text(s.statement, 0));
+        add_quoted(columns, "\"%w\"", database_column_text(s.statement, 0));
         util_text_add(advised_columns,
                       strcmp(database_column_text(s.statement, 0), SCENARIO_SWEEP_FIXES_AXIS) == 0
                           ? ", 'advised'"

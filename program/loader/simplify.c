@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "loader/loader.h"
+#include "util/digits.h"
 #include "util/json.h"
 
 #define CONFIG_PREFIX "config."
@@ -46,10 +47,8 @@ static void add_scalar(struct util_text *text, const char *value)
 static bool add_smaller(struct writer *w, const struct scenario_node *node)
 {
     const char *unit = strcmp(node->text, "auto") == 0 ? AUTO_AS_NUMBER : node->text;
-    uint64_t n = 0;
-    for (; *unit >= '0' && *unit <= '9' && n < UINT64_MAX / 100; unit++) {
-        n = n * 10 + (uint64_t)(*unit - '0');
-    }
+    uint64_t n;
+    unit += util_read_digits(unit, 18, &n);
     if (n < 2 || (*unit != '\0' && *unit != ' ') ||
         !is_key(node, "parallelism|duration|workers|slots|splits|nth|count|for|heals-after")) {
         return false;

@@ -13,6 +13,7 @@
 
 #include "loader/loader.h"
 #include "sim/law.h"
+#include "util/digits.h"
 
 #define FRACTION_DIGITS_MAX 9u
 
@@ -399,19 +400,15 @@ enum scenario_units scenario_units_integer(const char *text, int64_t *value)
     if (text[0] == '-' && is_digit(text[1])) {
         return SCENARIO_UNITS_NEGATIVE;
     }
-    int64_t result = 0;
-    const char *p = text;
-    for (; is_digit(*p); p++) {
-        int digit = *p - '0';
-        if (result > (INT64_MAX - digit) / 10) {
-            return SCENARIO_UNITS_TOO_LARGE;
-        }
-        result = result * 10 + digit;
+    uint64_t result;
+    const size_t size = util_read_digits(text, SIZE_MAX, &result);
+    if (result > INT64_MAX) {
+        return SCENARIO_UNITS_TOO_LARGE;
     }
-    if (p == text || *p != '\0') {
+    if (size == 0 || text[size] != '\0') {
         return SCENARIO_UNITS_NO_NUMBER;
     }
-    *value = result;
+    *value = (int64_t)result;
     return SCENARIO_UNITS_OK;
 }
 

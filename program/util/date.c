@@ -6,6 +6,7 @@
 
 #include "sim/assert.h"
 #include "sim/time_units.h"
+#include "util/digits.h"
 
 #define S_PER_DAY 86400
 #define DIGITS "0123456789"
@@ -32,14 +33,12 @@ static bool skip(const char **at, const char *characters)
 // Reads exactly `count` digits. Returns -1 if there are fewer, or if their value exceeds `max`.
 static int64_t read_number(const char **at, size_t count, int64_t max)
 {
-    int64_t value = 0;
-    if (strspn(*at, DIGITS) < count) {
+    uint64_t value;
+    if (util_read_digits(*at, count, &value) < count) {
         return -1;
     }
-    for (; count > 0; count--, (*at)++) {
-        value = 10 * value + (**at - '0');
-    }
-    return value <= max ? value : -1;
+    *at += count;
+    return value <= (uint64_t)max ? (int64_t)value : -1;
 }
 
 static bool read_day(const char **at, int64_t *seconds)

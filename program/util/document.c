@@ -184,13 +184,10 @@ static bool follows_closely(enum document_kind previous, enum document_kind next
            (next == DOCUMENT_WARNING && (previous == DOCUMENT_ANSWER || previous == next));
 }
 
-// Returns the number of lines.
-static uint32_t print_length(const struct document *document, enum document_length length,
-                             struct util_page *page)
+void document_print(const struct document *document, struct util_page *page)
 {
-    const size_t start = page->text->size;
+    const enum document_length length = page->style.verbose ? DOCUMENT_VERBOSE : DOCUMENT_FULL;
     enum document_kind previous = DOCUMENT_LEAD;
-    uint32_t lines = 0;
 
     for (uint32_t i = 0; i < document->n_blocks; i++) {
         const struct document_block *block = &document->blocks[i];
@@ -202,24 +199,6 @@ static uint32_t print_length(const struct document *document, enum document_leng
             previous = block->kind;
         }
     }
-    for (size_t i = start; i < page->text->size; i++) {
-        lines += page->text->data[i] == '\n';
-    }
-    return lines;
-}
-
-void document_print(const struct document *document, uint32_t lines_max, struct util_page *page)
-{
-    const size_t start = page->text->size;
-
-    if (page->style.verbose) {
-        (void)print_length(document, DOCUMENT_VERBOSE, page);
-        return;
-    }
-    for (enum document_length length = DOCUMENT_FULL;
-         print_length(document, length, page) > lines_max && length > DOCUMENT_SHORTEST; length--) {
-        page->text->size = start;
-    }
 }
 
 void document_finish(struct document *document, const struct util_style *style,
@@ -228,6 +207,6 @@ void document_finish(struct document *document, const struct util_style *style,
     struct util_page page;
 
     util_page_init(&page, text, style);
-    document_print(document, UINT32_MAX, &page);
+    document_print(document, &page);
     document_release(document);
 }

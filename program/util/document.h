@@ -28,16 +28,8 @@ enum document_kind {
     DOCUMENT_KINDS
 };
 
-// A screen has the greatest length up to DOCUMENT_FULL that fits.
-enum document_length {
-    DOCUMENT_SHORTEST,
-    DOCUMENT_SHORTER,
-    DOCUMENT_SHORT,
-    DOCUMENT_ROWS, // the short one with more rows in its tables
-    DOCUMENT_MEDIUM,
-    DOCUMENT_FULL,
-    DOCUMENT_VERBOSE
-};
+// A screen has DOCUMENT_FULL, or DOCUMENT_VERBOSE with --verbose. Databases store these numbers.
+enum document_length { DOCUMENT_SHORTEST = 0, DOCUMENT_FULL = 5, DOCUMENT_VERBOSE = 6 };
 
 struct document_block {
     enum document_kind kind;
@@ -71,9 +63,9 @@ void document_append(struct document *document, const struct document *other, ui
 bool document_shows(const struct document_block *block, enum document_length length);
 // The name under which a kind is stored.
 const char *document_kind_name(enum document_kind kind);
-// Prints all of a document on a verbose page, and otherwise the greatest length that fits.
-void document_print(const struct document *document, uint32_t lines_max, struct util_page *page);
-// Appends a document as for a terminal, without a limit on its lines, and releases it.
+// Prints a document in the length that the page's style asks for.
+void document_print(const struct document *document, struct util_page *page);
+// Appends a document as for a terminal, and releases it.
 void document_finish(struct document *document, const struct util_style *style,
                      struct util_text *text);
 // Appends a block as HTML or Markdown, with its text escaped.

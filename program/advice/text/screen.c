@@ -144,6 +144,6 @@ void advice_print(const struct advice *advice, const struct advice_write *write,
     }
     advice_add_notes(advice, &document);
     advice_add_next(write == NULL && can_write(advice), &document);
-    document_print(&document, UINT32_MAX, page);
+    document_print(&document, page);
     document_release(&document);
 }

@@ -38,7 +38,7 @@ static bool add_table(struct util_text *table, const char *alignment, bool must_
 
     document_add(&own, DOCUMENT_TABLE, DOCUMENT_SHORTEST, alignment, table);
     util_page_init(&page, lines, &(struct util_style){0});
-    document_print(&own, UINT32_MAX, &page);
+    document_print(&own, &page);
     for (size_t i = start, width = 0; must_fit && fits && i < lines->size; i++) {
         width = lines->data[i] == '\n' ? 0 : width + 1;
         fits = width <= WIDTH_MAX;

@@ -14,6 +14,7 @@
 #include "experiment/pool/pool.h"
 #include "tuning/choice/result.h"
 #include "tuning/text/text.h"
+#include "util/digits.h"
 #include "util/names.h"
 #include "util/shell.h"
 
@@ -67,16 +68,11 @@ struct sweep_command {
 static bool parse_number(const char *text, size_t size, uint32_t least, uint32_t most,
                          uint32_t *number)
 {
-    uint64_t value = 0;
+    uint64_t value;
+    const bool is_number = size > 0 && util_read_digits(text, size, &value) == size;
 
-    for (size_t i = 0; i < size; i++) {
-        if (text[i] < '0' || text[i] > '9' || value > most) {
-            return false;
-        }
-        value = value * 10 + (uint64_t)(text[i] - '0');
-    }
-    *number = (uint32_t)value;
-    return size > 0 && value >= least && value <= most;
+    *number = is_number ? (uint32_t)value : 0;
+    return is_number && value >= least && value <= most;
 }
 
 static int parse_shard(struct sweep_command *c, const char *text)
@@ -192,7 +188,7 @@ static int describe_results(void *context, struct grid *grid, struct selection *
         util_page_init(&page, &c->screen, &style);
         selection_document(selection, &document);
         add_closing(c, &document);
-        document_print(&document, UINT32_MAX, &page);
+        document_print(&document, &page);
     }
     document_release(&document);
     return code != 0 ? code : grid->database.code;

@@ -7,6 +7,7 @@
 
 #include "config/sql/scanner.h"
 #include "sim/time_units.h"
+#include "util/digits.h"
 
 static bool equals(const char *value, const char *expected)
 {
@@ -18,14 +19,11 @@ static bool is_connector(const struct scenario_connector *connector, const char 
     return connector != NULL && strcmp(connector->name, name) == 0;
 }
 
-// strtoll depends on the locale, which the inputs of a simulation must not.
 static int64_t read_count(const char *text)
 {
-    int64_t n = 0;
-    for (text += strspn(text, " \t+"); *text >= '0' && *text <= '9' && n <= INT32_MAX; text++) {
-        n = n * 10 + (*text - '0');
-    }
-    return n;
+    uint64_t n;
+    (void)util_read_digits(text + strspn(text, " \t+"), SIZE_MAX, &n);
+    return (int64_t)(n < UINT32_MAX ? n : UINT32_MAX);
 }
 
 static void note_transaction_timeout(struct scanner *s, const struct table *table)

@@ -10,6 +10,7 @@
 #include "loader/times.h"
 #include "loader/traces/table.h"
 #include "sim/time_units.h"
+#include "util/digits.h"
 
 #define UNIX_DIGITS 10u // of a Unix time in seconds
 
@@ -34,20 +35,16 @@ static const char *column_unit(struct scenario_loader *loader, const char *colum
 // two parts alone, which may be hours or minutes.
 static bool clock_value(const char *text, int64_t *value)
 {
-    int64_t parts[3] = {0};
-    uint32_t n = 0;
-    uint32_t digits = 0;
-    for (; *text != '\0'; text++) {
-        bool digit = *text >= '0' && *text <= '9';
-        if (digit ? digits == 6 : *text != ':' || digits == 0 || n == 2) {
+    uint64_t parts[3];
+    for (uint32_t i = 0; i < 3; i++) {
+        const size_t size = util_read_digits(text, 6, &parts[i]);
+        if (size == 0 || text[size] != (i < 2 ? ':' : '\0')) {
             return false;
         }
-        parts[n] = digit ? parts[n] * 10 + (*text - '0') : parts[n];
-        digits = digit ? digits + 1 : 0;
-        n += digit ? 0 : 1;
+        text += size + 1;
     }
-    *value = (parts[0] * 3600 + parts[1] * 60 + parts[2]) * INT64_C(1000000000);
-    return n == 2 && digits != 0 && parts[1] < 60 && parts[2] < 60;
+    *value = (int64_t)(parts[0] * 3600 + parts[1] * 60 + parts[2]) * INT64_C(1000000000);
+    return parts[1] < 60 && parts[2] < 60;
 }
 
 // Whether a number such as 1.79672E+12 has lost the digits of its seconds.

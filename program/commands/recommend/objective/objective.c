@@ -364,6 +364,6 @@ void recommend_print(const struct recommendation *r, struct util_page *page)
         add_effects(r, &document);
         selection_add_command(&r->selection, &document);
     }
-    document_print(&document, UINT32_MAX, page);
+    document_print(&document, page);
     document_release(&document);
 }

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <time.h>
 
+#include "util/digits.h"
+
 #define WITHIN 200u      // bytes of a line in which its time is looked for
 #define SHORTEST 14u     // bytes of a date with its time
 #define SERVICE_MAX 120u // bytes of "host java[123]: ", as journalctl and syslog have it
@@ -16,15 +18,9 @@
 // `count` digits as a number; -1 where others stand there.
 static int64_t digits(const char *text, size_t count)
 {
-    int64_t value = 0;
+    uint64_t value;
 
-    for (size_t i = 0; i < count; i++) {
-        if (text[i] < '0' || text[i] > '9') {
-            return -1;
-        }
-        value = 10 * value + (text[i] - '0');
-    }
-    return value;
+    return util_read_digits(text, count, &value) == count ? (int64_t)value : -1;
 }
 
 struct layout {
