@@ -107,7 +107,8 @@ enum scenario_failure_type advice_find_added_wrong_output(const struct advice *a
         const struct choice_cell *before = &advice->rows[ADVICE_AS_WRITTEN].counts[type];
         const struct choice_cell *after = &advice->rows[advice->chosen].counts[type];
         const double added =
-            choice_share(after, after->wrong) - choice_share(before, before->wrong);
+            fmax(choice_share(after, after->wrong) - choice_share(before, before->wrong),
+                 choice_share(after, after->silent) - choice_share(before, before->silent));
 
         worst = added > largest ? type : worst;
         largest = fmax(largest, added);

@@ -65,7 +65,8 @@ struct advice_step {
     struct advice_gain gains[ADVICE_GAIN_FAILED + 1];
     double bytes_with, bytes_without; // of the event log, if they clearly fall; otherwise 0
     bool only_tunes;
-    bool loses_more; // clearly more work than the job as written, after a crash
+    // What clearly rises after a crash, compared with the job as written. Else it has no `measure`.
+    struct advice_gain setback;
 };
 
 // The effect of the recommended options on one type of failure.

@@ -133,7 +133,7 @@ static void note_added_wrong_output(struct advice *advice)
         const struct choice_cell *after = &advice->rows[advice->chosen].counts[type];
 
         // A rise by a quarter or less is within what the choice takes as equal.
-        if (4 * after->wrong <= 5 * before->wrong) {
+        if (4 * after->wrong <= 5 * before->wrong && 4 * after->silent <= 5 * before->silent) {
             return;
         }
         // Today's wrong output may come with a failure, which alerts the owner.

@@ -125,6 +125,25 @@ static void weigh_type(struct advice *advice, const struct advice_row *before,
     }
 }
 
+static struct advice_gain find_setback(struct advice *advice, const struct advice_row *row)
+{
+    const struct advice_row *written = &advice->rows[ADVICE_AS_WRITTEN];
+    const struct stats_comparison change =
+        advise_compare(&advice->job, written->cells.of[CRASH], row->cells.of[CRASH]);
+    const struct stats_difference *lost = &change.costs[RUN_COST_LOST_WORK];
+    const struct stats_difference *delay = &change.costs[RUN_COST_EFFECTIVE_DELAY];
+
+    if (lost->clear && lost->mean > NS_PER_S) {
+        return (struct advice_gain){NULL, ADVICE_GAIN_LOST_WORK, CRASH, row->lost_ns[CRASH],
+                                    written->lost_ns[CRASH]};
+    }
+    if (delay->clear && delay->mean > NS_PER_S) {
+        return (struct advice_gain){NULL, ADVICE_GAIN_DELAY, CRASH, row->delay_ns[CRASH],
+                                    written->delay_ns[CRASH]};
+    }
+    return (struct advice_gain){0};
+}
+
 // Measures a plan as the step with this index. Returns whether it gains anything.
 static bool measure_step(struct advice *advice, const struct hazard_report *plan, uint32_t index)
 {
@@ -142,13 +161,9 @@ static bool measure_step(struct advice *advice, const struct hazard_report *plan
     const struct stats_difference bytes =
         advise_compare(&advice->job, before->cells.of[NONE], step->row.cells.of[NONE])
             .costs[RUN_COST_BYTES];
-    const struct stats_difference lost =
-        advise_compare(&advice->job, advice->rows[ADVICE_AS_WRITTEN].cells.of[CRASH],
-                       step->row.cells.of[CRASH])
-            .costs[RUN_COST_LOST_WORK];
     bool has_gain = bytes.clear && bytes.mean < 0;
 
-    step->loses_more = lost.clear && lost.mean > NS_PER_S;
+    step->setback = find_setback(advice, &step->row);
     step->bytes_without = has_gain ? bytes.baseline_mean : 0;
     step->bytes_with = has_gain ? bytes.baseline_mean + bytes.mean : 0;
     for (enum advice_gain_measure m = ADVICE_GAIN_DELAY; m <= ADVICE_GAIN_FAILED; m++) {

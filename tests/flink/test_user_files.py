@@ -70,6 +70,12 @@ class UserFiles(ReleaseCase):
         self.user.write('pipeline.yaml', PIPELINE % 'restart-strategy.type: exponential-delay')
         self.assertNotIn('NO-RESTART', self.user.lint('pipeline.yaml'))
 
+    def test_a_cdc_pipeline_with_few_keys_of_its_own_is_no_nested_configuration(self):
+        short = PIPELINE.replace(', tables: store.items, scan.startup.mode: snapshot', '')
+        for strategy, is_reported in ('none', True), ('exponential-delay', False):
+            self.user.write('pipeline.yaml', short % f'restart-strategy.type: {strategy}')
+            self.assertEqual('NO-RESTART' in self.user.lint('pipeline.yaml'), is_reported)
+
     def test_a_kubernetes_quantity_is_no_memory_size(self):
         for process in 'jobmanager', 'taskmanager':
             key = f'{process}.memory.process.size'

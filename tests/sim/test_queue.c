@@ -187,9 +187,9 @@ static void past_and_never_are_refused(void **state)
     assert_i64(sim_queue_push(q, -1, SIM_CLASS_HAPPENING, 0, 0, 0), SIM_EINVAL);
     assert_i64(sim_queue_push(q, INT64_MAX, SIM_CLASS_HAPPENING, 0, 0, 0), SIM_EINVAL);
 #else
-    expect_assert_failure(sim_queue_push(q, 9, SIM_CLASS_HAPPENING, 0, 0, 0));
-    expect_assert_failure(sim_queue_push(q, -1, SIM_CLASS_HAPPENING, 0, 0, 0));
-    expect_assert_failure(sim_queue_push(q, INT64_MAX, SIM_CLASS_HAPPENING, 0, 0, 0));
+    expect_assert_failure((void)sim_queue_push(q, 9, SIM_CLASS_HAPPENING, 0, 0, 0));
+    expect_assert_failure((void)sim_queue_push(q, -1, SIM_CLASS_HAPPENING, 0, 0, 0));
+    expect_assert_failure((void)sim_queue_push(q, INT64_MAX, SIM_CLASS_HAPPENING, 0, 0, 0));
 #endif
     assert_u64(sim_queue_count(q), 0);
     push(q, 10, SIM_CLASS_HAPPENING, 2);

@@ -57,7 +57,7 @@ static void describe_today(const struct advice *advice, const char *subject, str
                                        : " mostly",
                      often == 0 || is_fleet ? "" : "s");
     advice_describe_types(advice, often != 0 ? often : ever, text);
-    util_text_add(text, often != 0 && often != notably ? ", and sometimes otherwise." : ".");
+    util_text_add(text, often != 0 && often != notably ? ", and sometimes after other failures." : ".");
 }
 
 static void describe_decision(const struct advice *advice, const char *subject,
@@ -272,7 +272,7 @@ static void describe_wrong_output(const struct advice *advice, struct util_text 
     describe_cause(&advice->effects[worst].recommended.outcomes, true, text);
     util_text_char(text, '.');
     if (find_silenced(advice) != 0) {
-        util_text_add(text, " Where the job fails today, that will go unnoticed.");
+        util_text_add(text, " Such runs fail visibly today; then no failure will alert you.");
     }
 }
 

@@ -64,8 +64,9 @@ static void add_verdict(const struct advice *advice, struct document *document)
     if (input->config != NULL) {
         util_text_add(&text, " The scenario's config-file must be the file of --config.");
     }
-    util_text_add(&text, " Store a baseline with `recoup bless JOB --why TEXT`; CI then runs "
-                         "`recoup check JOB`.");
+    util_text_format(&text,
+                     " %s `recoup bless JOB --why TEXT` once, and `recoup check JOB` in CI.",
+                     verdict == UTIL_PASS ? "Run" : "When that is settled, run");
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "CI", &text);
 }
 

@@ -148,7 +148,12 @@ static void add_second_choice(const struct advice *advice, struct document *docu
                      advice_trades_failures(advice) ? ", and let the job fail" : "");
     advice_describe_risk(advice, advice->chosen, ADVICE_FAILED, &text);
     advice_describe_risk(advice, advice->chosen, ADVICE_SILENT, &text);
-    if (advice_find_types(advice, advice->chosen, ADVICE_FAILED, 0) != 0) {
+    if (advice_find_types(advice, advice->chosen, ADVICE_LEFT_ROWS, 0) != 0) {
+        util_text_begin_sentence(&text);
+        advice_describe_most(advice, advice->chosen, ADVICE_LEFT_ROWS, &text);
+        util_text_add(&text, " fail and leave rows. A rerun repeats the rows, unless you remove "
+                             "them first.");
+    } else if (advice_find_types(advice, advice->chosen, ADVICE_FAILED, 0) != 0) {
         util_text_add(&text, " A rerun repeats the rows that a failed job has left, unless you "
                              "remove them first.");
     }

@@ -117,14 +117,31 @@ static void describe_saving(const struct advice *advice, const struct advice_alt
     const struct util_unit unit =
         cost == RUN_COST_LOST_WORK ? advice_work_unit(advice) : advice_delay_unit(advice);
 
-    util_text_format(text, "%s%s%s", text->size > 0 ? "\n" : "", one->title,
-                     one->fix.n_options > 0 ? ", with " : "");
+    util_text_format(text, "%s%s", text->size > 0 ? "\n" : "", one->title);
+    if (one->instead_of != NULL) {
+        util_text_format(text, " instead of the %s fix", one->instead_of->name);
+    }
+    util_text_add(text, one->fix.n_options > 0 ? ", with " : "");
     hazard_print_options(&one->fix, text);
     util_text_format(text, ". %s %s %s, instead of %s.",
                      cost == RUN_COST_LOST_WORK ? "The job then loses" : "The delay is then",
                      advice_amount(unit, one->summary.costs[cost].mean).text,
                      scenario_failure_occasion(one->failure).text,
                      advice_number(one->before.costs[cost].mean / unit.size).text);
+}
+
+// The second remedy for a lost node includes the first, so it must gain more. A short heartbeat
+// gives up the tolerance of pauses, which `check` would report.
+static bool is_further_gain(const struct advice *advice, const struct advice_alternative *one)
+{
+    const enum run_cost cost = cost_of(one);
+
+    if (one > advice->alternatives && one->failure == SCENARIO_FAILURE_WORKER_NODE_LOST &&
+        one[-1].failure == one->failure) {
+        return one->summary.costs[cost].mean <
+               (1 - FURTHER_SAVING) * one[-1].summary.costs[cost].mean;
+    }
+    return one->instead_of != hazard_find("K8S-RACE");
 }
 
 // Before a decision, they would be gains over options that the owner may not take.
@@ -140,7 +157,8 @@ void advice_add_further_gains(const struct advice *advice, struct document *docu
         for (uint32_t i = 0; i < advice->n_alternatives; i++) {
             const struct advice_alternative *one = &advice->alternatives[i];
 
-            if (!is_shown[i] && saving_of(one, cost_of(one)) >= largest) {
+            if (!is_shown[i] && is_further_gain(advice, one) &&
+                saving_of(one, cost_of(one)) >= largest) {
                 largest = saving_of(one, cost_of(one));
                 best = i;
             }

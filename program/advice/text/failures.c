@@ -9,6 +9,7 @@
 
 #include "advice/text/text.h"
 #include "advice/text/words.h"
+#include "config/connectors.h"
 #include "hazards/check.h"
 #include "util/shown.h"
 
@@ -286,10 +287,11 @@ static void add_bound(const struct advice *advice, struct document *document)
     }
     if (bound > 0 && hazard_can_duplicate(&advice->job.context.job) &&
         advice->job.scenario.unsimulated_damage == NULL && !advice_is_wrong_anyway(advice)) {
-        util_text_format(&text, "Under \"Finished wrong\", this may be up to %s (95%% confidence).",
+        util_text_format(&text,
+                         "\"Finished wrong\" may be up to %s where it shows 0%% (95%% confidence).",
                          advice_percent(bound).text);
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "0%", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Margin", &text);
 }
 
 // --- the damage ----------------------------------------------------------------------------------
@@ -305,8 +307,8 @@ static void describe_size(const struct advice_damage *damage, enum advice_damage
     util_text_format(text, is_first ? "On average, %s the rows of " : ", and %s those of ",
                      leads[kind]);
     if (damage->writers > 0 && kind != ADVICE_DAMAGE_MISSING) {
-        util_text_format(text, "%s%s", advice_percent(size->mean / damage->writers).text,
-                         is_first ? " of the writers" : "");
+        util_text_format(text, "%s of %s", advice_percent(size->mean / damage->writers).text,
+                         is_first ? "the sink's subtasks" : "them");
     } else {
         util_text_format(text, "%.0f %s", size->mean,
                          kind == ADVICE_DAMAGE_MISSING ? "splits or subtasks" : "subtasks");
@@ -343,6 +345,30 @@ static void add_damage(const struct advice *advice, struct document *document)
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Damage", &text);
 }
 
+// The rule's own remedy for these sinks takes three lines.
+static void describe_direct_remedy(const struct hazard_context *context, struct util_text *text)
+{
+    for (uint32_t i = 0; i < scenario_connectors_count(); i++) {
+        const struct scenario_connector *connector = scenario_connectors_at(i);
+
+        if (connector->upsert != NULL && hazard_has_sink(context, connector->name)) {
+            util_text_format(text, "Write by a stable primary key, and then state `sink: %s`.",
+                             connector->upsert);
+            return;
+        }
+    }
+    util_text_add(text, "Give a table a primary key, or let a stream's readers drop duplicates.");
+}
+
+static bool compacts_in_vain(const struct advice *advice)
+{
+    const struct advice_row *compacted = &advice->rows[ADVICE_COMPACTED];
+    const struct advice_row *fixed = &advice->rows[advice->with_duplicates];
+
+    return compacted->is_measured && choice_mean(compacted->counts, SCENARIO_FAILURE_COUNT).wrong >=
+                                         choice_mean(fixed->counts, SCENARIO_FAILURE_COUNT).wrong;
+}
+
 // The command of the row with compaction follows later, and says the same.
 static void add_remedy(const struct advice *advice, struct document *document)
 {
@@ -351,14 +377,14 @@ static void add_remedy(const struct advice *advice, struct document *document)
     struct util_text text = {0};
 
     if (!advice->prefers_compaction && !advice_accepts_duplicates(advice) &&
-        !advice_is_wrong_anyway(advice) &&
+        !advice_is_wrong_anyway(advice) && !compacts_in_vain(advice) &&
         advice_find_types(advice, advice_shown_row(advice), ADVICE_WRONG, 0) != 0 &&
         hazard_test(&context, hazard_find("SINK-TWICE"), &finding) && finding.remedy != NULL) {
-        // The rule's own remedy for these sinks takes three lines.
-        util_text_add(&text, hazard_job_has(&context.job, JOB_DIRECT_WRITER)
-                                 ? "Give a table a primary key, or let a stream's readers drop "
-                                   "duplicates."
-                                 : finding.remedy);
+        if (hazard_job_has(&context.job, JOB_DIRECT_WRITER)) {
+            describe_direct_remedy(&context, &text);
+        } else {
+            util_text_add(&text, finding.remedy);
+        }
     }
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Remedy", &text);
 }

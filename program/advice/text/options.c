@@ -56,17 +56,19 @@ static void describe_cost(const struct advice_gain *gain, const char *lead, stru
                      advice_number(gain->without / unit.size).text);
 }
 
-// A job that no longer fails can lose more work. The table shows that only for the last step.
+// A job that no longer fails can cost more. The table shows that only for the last step.
 static void describe_setback(const struct advice *advice, const struct advice_step *step,
                              struct util_text *text)
 {
-    const enum scenario_failure_type crash = SCENARIO_FAILURE_KILLED;
-    const struct advice_row *written = &advice->rows[ADVICE_AS_WRITTEN];
-    const struct advice_gain loss = {NULL, ADVICE_GAIN_LOST_WORK, crash, step->row.lost_ns[crash],
-                                     written->lost_ns[crash]};
+    const struct advice_gain *setback = &step->setback;
 
-    if (step->loses_more && step + 1 < advice->steps + advice->n_steps) {
-        describe_cost(&loss, "If you stop here, the job loses", advice_work_unit(advice), text);
+    if (step + 1 == advice->steps + advice->n_steps) {
+        return;
+    }
+    if (setback->measure == ADVICE_GAIN_LOST_WORK) {
+        describe_cost(setback, "If you stop here, the job loses", advice_work_unit(advice), text);
+    } else if (setback->measure == ADVICE_GAIN_DELAY) {
+        describe_cost(setback, "If you stop here, the delay is", advice_delay_unit(advice), text);
     }
 }
 

@@ -535,12 +535,16 @@ static bool disables_recovery(const struct check_paired *paired)
                (check_paired_cost(crash, SCENARIO_MEASURE_BYTES)->baseline_mean > 0 ||
                 check_paired_cost(crash, SCENARIO_MEASURE_REQUESTS)->baseline_mean > 0);
     }
+    // A job that always fails for another reason recovers nothing either.
+    bool is_shown = paired->sample->scenario->config.ha.kind == MODEL_HA_NONE;
+
     for (uint32_t i = 0; i < paired->n_pairs; i++) {
         if (check_sample_value(&crash->after[i], SCENARIO_MEASURE_RECOVERED) > 0) {
             return false;
         }
+        is_shown |= run_has_finished(&crash->after[i]);
     }
-    return check_paired_cost(crash, SCENARIO_MEASURE_RECOVERED)->clear;
+    return is_shown && check_paired_cost(crash, SCENARIO_MEASURE_RECOVERED)->clear;
 }
 
 // Measure by measure, because a rating depends on those of earlier measures.

@@ -152,17 +152,16 @@ static void describe_committer(struct hazard_check *check)
     finding->remedy = is_kafka ? "Let the topic's readers remove duplicates. On Flink 2.x, "
                                  "disabling job recovery limits the risk to the final commit."
                                : FILE_REMEDY;
-    if (hazard_version(check) >= 200 && hazard_recovers(&reading)) {
-        finding->damage = HAZARD_DAMAGE_BY_RECOVERY;
-        risk = "With job recovery, Flink 2.x commits while other writers run, so a crash can "
-               "duplicate rows. Check the output after a failover.";
-    }
     if ((commits_files(context) && waits_for_all_writers(&context->job)) ||
         plans_committers_late(check)) {
         finding->severity = HAZARD_WARNING;
         finding->remedy = "The committer already waits for all writers. Keep its commit short.";
         risk = "A failure just before or during the final commit can duplicate rows. Check the "
                "output after a failover.";
+    } else if (hazard_version(check) >= 200 && hazard_recovers(&reading)) {
+        finding->damage = HAZARD_DAMAGE_BY_RECOVERY;
+        risk = "With job recovery, Flink 2.x commits while other writers run, so a crash can "
+               "duplicate rows. Check the output after a failover.";
     }
     if (can_narrow_window(check) && !hazard_heap_fits(context, 0)) {
         hazard_describe(check, KEY_MIN_PAUSE,

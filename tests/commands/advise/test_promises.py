@@ -154,6 +154,19 @@ class Consent(Advising):
         self.assertGreaterEqual(most, 75 * int(wrong) / int(runs))
         self.assertRegex(screen, r'(?m)^plain.yaml +\d+ of \d+ +0 of ')
 
+    def test_a_fleet_shows_the_cost_of_a_history_per_hit(self):
+        self.start(SAFE | {'restart-strategy.type': 'exponential-delay'})
+        (self.user.folder / 'jobs').mkdir()
+        self.user.write('jobs/rare.csv', 'time\n2026-01-01T00:00:00Z\n2026-01-02T03:00:00Z\n'
+                                         '2026-01-03T09:00:00Z\n2026-01-05T00:00:00Z\n')
+        history = ('history-start: random\n'
+                   'faults: [{at: {trace: rare.csv, column: time}, kill: taskmanager}]')
+        self.user.write('jobs/job.yaml', job(history, config=None))
+        screen = self.user.run('advise', '--jobs=jobs', '--config=config.yaml').stdout
+        per_hit = re.search(r'A hit (?:then )?costs about ([\d.]+) min', unwrapped(screen))[1]
+        shown = re.search(r'(?m)^Hit by the history .* ([\d.]+)$', screen)[1]
+        self.assertAlmostEqual(float(shown), float(per_hit), delta=0.1)
+
 
 class Ci(Advising):
     def test_hangs_that_only_the_runs_of_bless_show_do_not_fail_ci(self):
@@ -205,6 +218,35 @@ class Screen(Advising):
         key = 'high-availability.zookeeper.client.retry-wait'
         self.start(HA | {key: '9 s'})
         self.assertIn(key, self.text().partition('After one failure')[0])
+
+    def test_steps_with_the_same_purpose_have_different_titles(self):
+        self.start(HA | {RECOVERY: 'true', 'restart-strategy.type': 'exponential-delay'},
+                   'preset: yarn-zookeeper')
+        titles = [step['title'] for step in self.user.json(*ADVISE)['steps']]
+        self.assertEqual(len(set(titles)), len(titles))
+        self.assertGreater(len(titles), 1)
+
+    def test_a_step_says_if_it_alone_makes_a_crash_dearer(self):
+        for given, is_dearer in ({}, True), (HA, False):
+            self.start(given, 'preset: kubernetes')
+            first, last = self.user.json(*ADVISE)['steps']
+            self.assertEqual('If you stop here, the delay is' in first['gain'], is_dearer)
+            self.assertNotIn('If you stop here', last['gain'])
+
+    def test_further_gains_do_not_undo_a_fix(self):
+        self.start({}, 'preset: kubernetes')
+        self.assertNotIn('Shorten the heartbeat', unwrapped(self.text()))
+        self.assertIn('Shorten the heartbeat instead of', unwrapped(self.text('--verbose')))
+
+    def test_a_remedy_names_the_sink_to_state_and_must_help(self):
+        self.start(HA, sink='jdbc')
+        self.assertIn('`sink: jdbc-upsert`', unwrapped(self.text()))
+        files = job() + ('    - {name: commit, parallelism: 6, duration: 9 s, sink: filesystem, '
+                         'inputs: [{from: write, exchange: pointwise}]}\n')
+        for duration, helps in (DURATION, True), ('2 min', False):
+            self.user.write('job.yaml',
+                            files.replace(DURATION, duration).replace('workers: 2', 'workers: 4'))
+            self.assertEqual('enableCompact' in self.text(), helps)
 
     def test_options_without_comments_have_a_list_of_steps(self):
         self.user.write('submit.sh', 'flink run-application -t yarn-application job.jar\n')

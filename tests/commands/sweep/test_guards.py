@@ -35,6 +35,16 @@ class Guards(Case):
             screen = self.user.run('check', 'job.yaml', codes=(1,)).stdout
             self.assertEqual('the change disables job recovery' in screen, is_named)
 
+    def test_check_does_not_blame_recovery_for_a_job_that_always_fails(self):
+        self.user.write('job.yaml', JOB + 'faults: [{at: 0 s, freeze: taskmanager, for: 30 s}]\n')
+        patient = FIXED.replace('restart-strategy', '# ').replace('pekko.ask.timeout', '# ')
+        self.user.write('flink.yaml', patient + 'pekko.ask.timeout: 60 s\n')
+        self.user.run('bless', 'job.yaml', '--runs=40', '--why=First')
+        self.user.write('flink.yaml', patient)
+        screen = self.user.run('check', 'job.yaml', codes=(1,)).stdout
+        self.assertIn('regression: ', screen)
+        self.assertNotIn('disables job recovery', screen)
+
     def test_strict_lint_fails_if_every_condition_of_a_sweep_fails(self):
         self.user.write('flink.yaml', FIXED.replace('taskmanager.registration.timeout: 1 d\n', ''))
         for workers in '[2, 4]', '[3, 4]':
