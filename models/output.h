@@ -5,6 +5,7 @@
 #ifndef RECOUP_MODELS_OUTPUT_H
 #define RECOUP_MODELS_OUTPUT_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct model_result;
