@@ -81,18 +81,6 @@ function(recoup_room target room)
     recoup_static_library(${target} ${CMAKE_CURRENT_SOURCE_DIR}/${room}/*.c)
 endfunction()
 
-# recoup_embed(TARGET HEADER NAME=FILE...): adds these files to TARGET, as the constants that HEADER
-# declares.
-function(recoup_embed target header)
-    set(source ${CMAKE_CURRENT_BINARY_DIR}/${target}_files.c)
-    set(script ${PROJECT_SOURCE_DIR}/cmake/RecoupEmbed.cmake)
-    list(TRANSFORM ARGN REPLACE "^[a-z_]+=" "" OUTPUT_VARIABLE files)
-    add_custom_command(OUTPUT ${source}
-        COMMAND ${CMAKE_COMMAND} -DOUT=${source} -DHEADER=${header} "-DENTRIES=${ARGN}" -P ${script}
-        DEPENDS ${files} ${script} VERBATIM)
-    target_sources(${target} PRIVATE ${source})
-endfunction()
-
 function(recoup_static_library target)
     recoup_glob(sources ${ARGN})
     list(FILTER sources EXCLUDE REGEX "/main\\.c$")

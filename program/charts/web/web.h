@@ -11,6 +11,9 @@ struct web_file {
     size_t size;
 };
 
+// The initializer of a file whose bytes an array has from #embed.
+#define WEB_FILE(array) {(const char *)(array), sizeof(array)}
+
 extern const struct web_file web_figure_css; // colours and lines of figures
 extern const struct web_file web_page_css;
 extern const struct web_file web_page_js;

@@ -11,6 +11,8 @@ recoup_test(report.settings IN release MERGE COST 5
     PYTHON test_settings.py --recoup ${recoup} --source ${PROJECT_SOURCE_DIR})
 recoup_test(report.page IN release COST 30
     PYTHON test_page.py --recoup ${recoup} --source ${PROJECT_SOURCE_DIR})
+recoup_test(report.assets IN quick
+    PYTHON test_assets.py ${CMAKE_C_COMPILER} ${PROJECT_SOURCE_DIR})
 recoup_test(report.image IN release MERGE COST 15 UPDATES
     PYTHON test_image.py --recoup ${recoup} --source ${PROJECT_SOURCE_DIR})
 # The sweeps that ship are as their files say: every point resolves.
