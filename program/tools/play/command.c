@@ -71,6 +71,7 @@ static int find_advice(struct cli_advisor *advisor, const struct scenario *scena
 
     if (scenario->config.profile == RECOUP_PROFILE_HARDENED) {
         input.keeps_profile = true;
+        advice->proposal.job = &advice->job; // the sliders read the options through it
         (void)advise_job_open(&advice->job, &input); // the check below reads its status
     } else if (advice_find_plan(advice, &input) == ADVISE_OK) {
         advice_conclude(advice);
