@@ -413,7 +413,7 @@ static void add_pause(const struct advice *advice, struct document *document)
                      advice_percent((double)n / (double)runs->n).text);
     util_text_format(&text,
                      "sessions of at most %s. Raise its maxSessionTimeout to %" PRId64
-                     " s, and add --set ha.session-granted-max=%" PRId64 "s.",
+                     " s, and repeat recoup advise with --set ha.session-granted-max=%" PRId64 "s.",
                      util_duration(time, granted_ns), needed_ns / NS_PER_S, needed_ns / NS_PER_S);
     // An expired session can lose all finished work, whatever the options are.
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Pause", &text);
