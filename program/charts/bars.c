@@ -16,10 +16,12 @@
 #define PARTS_MAX DISTINCT_VALUES_MAX
 #define PARTS_SHOWN 7u // of their own; more are drawn together as "other"
 #define OTHER PARTS_SHOWN
+#define BAR 14.0 // its height
 
 struct bars {
     struct drawing *drawing;
     const struct grid *grid;
+    uint32_t reference;             // the point against which the others are named
     enum model_quantity quantity;   // a duration unless set
     const char *title;              // of the scale
     const char *about;              // for those who do not see it
@@ -140,38 +142,34 @@ static void draw_legend(const struct bars *b)
     util_text_release(&rest);
 }
 
-static void draw_rows(const struct bars *b, double top, double row, double bar)
+static void draw_rows(const struct bars *b, double y)
 {
     for (uint32_t i = 0; i < b->n_shown; i++) {
-        const struct grid_point *point = &b->grid->points[b->shown[i].point];
-        double y = top + i * row;
-        struct util_text label;
-
-        util_text_init(&label);
-        distinct_name(b->grid, &b->shown[i], &label);
-        drawing_text_cut(b->drawing, "tick", 0, y + 10, DRAWING_START, util_text_string(&label),
-                         (uint32_t)(b->drawing->width / 6.2));
-        draw_bar(b, point, y + 14, bar);
+        y += distinct_label(b->drawing, "tick", b->grid, &b->shown[i], b->reference, 0, y);
+        draw_bar(b, &b->grid->points[b->shown[i].point], y, BAR);
         if (b->shown[i].rank <= 0 && b->empty != NULL) {
-            drawing_text(b->drawing, "note", b->left + 4, y + 25, DRAWING_START, b->empty);
+            drawing_text(b->drawing, "note", b->left + 4, y + 11, DRAWING_START, b->empty);
         }
-        util_text_release(&label);
+        y += BAR + 2;
     }
 }
 
 static void draw(struct bars *b)
 {
-    double row = 32;
     double top = 14 + drawing_legend_height(b->drawing->width, b->names, b->n_parts);
-    double bottom = top + b->n_shown * row;
+    double bottom = top;
     char note[128];
 
+    for (uint32_t i = 0; i < b->n_shown; i++) {
+        bottom += distinct_label(b->drawing, NULL, b->grid, &b->shown[i], b->reference, 0, 0);
+        bottom += BAR + 2;
+    }
     b->left = 2;
     util_scale_span(&b->x, b->left, b->drawing->width - 30);
     drawing_begin(b->drawing, bottom + 46 + (b->n_shown < b->n_all ? 18 : 0), b->about);
     draw_legend(b);
     drawing_axis_x(b->drawing, &b->x, top, bottom, b->title);
-    draw_rows(b, top, row, 14);
+    draw_rows(b, top);
     if (b->n_shown < b->n_all) {
         (void)snprintf(note, sizeof(note),
                        "%u of %u distinct results: the %u lowest and %u highest", b->n_shown,
@@ -191,17 +189,28 @@ static bool bars_draw(struct bars *b)
     }
     drawn = drawn && most > 0;
     if (drawn) {
-        util_scale_init(&b->x, b->quantity, 0, most, false, b->drawing->width > 500 ? 6 : 4);
+        struct drawing *plain = b->drawing, noted = *plain;
+        struct util_text note = {0};
+
+        util_text_add(&note, noted.note != NULL ? noted.note : "");
+        distinct_explain_names(b->grid, b->reference, &note);
+        noted.note = util_text_string(&note);
+        b->drawing = &noted;
+        util_scale_init(&b->x, b->quantity, 0, most, false, noted.width > 500 ? 6 : 4);
         draw(b);
+        b->drawing = plain;
+        util_text_release(&note);
     }
     free(b->shown);
     return drawn;
 }
 
-bool figure_causes(struct drawing *drawing, const struct grid *grid)
+bool figure_causes(struct drawing *drawing, const struct figure_focus *focus)
 {
+    const struct grid *grid = focus->grid;
     struct bars b = {.drawing = drawing,
                      .grid = grid,
+                     .reference = focus->center,
                      .title = "mean lost work per run (slot time)",
                      .quantity = MODEL_QUANTITY_SLOT_TIME,
                      .about = "Mean lost work per run by cause, one bar per setting",
@@ -216,10 +225,12 @@ bool figure_causes(struct drawing *drawing, const struct grid *grid)
     return bars_draw(&b);
 }
 
-bool figure_outage(struct drawing *drawing, const struct grid *grid)
+bool figure_outage(struct drawing *drawing, const struct figure_focus *focus)
 {
+    const struct grid *grid = focus->grid;
     struct bars b = {.drawing = drawing,
                      .grid = grid,
+                     .reference = focus->center,
                      .title = "mean outage per failover of a finished job",
                      .about = "Mean outage per failover by phase, one bar per setting",
                      .empty = "no failover in a finished run",

@@ -59,20 +59,22 @@ static void measure(struct differences *d)
                         d->drawing->width > 500 ? 6 : 4);
 }
 
-static void draw_row(const struct differences *d, uint32_t i, double y)
+static double draw_label(const struct differences *d, const char *class, uint32_t i, double top)
+{
+    return distinct_label(d->drawing, class, d->grid, &d->rows[i], d->least, d->left + 6, top);
+}
+
+static void draw_interval(const struct differences *d, uint32_t i, double middle)
 {
     const double *values = d->rows[i].values;
     bool sure = grid_clearly_less(d->grid, d->least, d->rows[i].point, GRID_LOST_WORK);
     double low = util_scale_place(&d->x, values[LOW]);
     double high = util_scale_place(&d->x, values[HIGH]);
-    double middle = y + 22;
     char words[3][UTIL_UNITS_SIZE];
     struct util_text label;
 
     util_text_init(&label);
-    distinct_name(d->grid, &d->rows[i], &label);
-    drawing_text_cut(d->drawing, "tick", d->left + 6, y + 11, DRAWING_START,
-                     util_text_string(&label), (uint32_t)((d->drawing->width - d->left - 6) / 6.2));
+    distinct_name(d->grid, &d->rows[i], d->least, &label);
     drawing_line(d->drawing, sure ? "s0 error" : "s1 error", low, middle, high, middle);
     util_text_format(&label, ": %s (95%% CI %s to %s)",
                      util_quantity(words[0], MODEL_QUANTITY_SLOT_TIME, values[MEAN]),
@@ -85,14 +87,17 @@ static void draw_row(const struct differences *d, uint32_t i, double y)
 
 static void draw(struct differences *d)
 {
-    double row = 32;
+    const double interval = 16; // its height
     double top = 34;
-    double bottom = top + d->n * row;
+    double bottom = top;
     double zero;
     struct drawing_legend legend;
     char text[128];
 
     d->left = 8;
+    for (uint32_t i = 0; i < d->n; i++) {
+        bottom += draw_label(d, NULL, i, 0) + interval;
+    }
     util_scale_span(&d->x, d->left, d->drawing->width - 30);
     zero = util_scale_place(&d->x, 0);
     (void)snprintf(text, sizeof(text), "Paired difference in lost work from setting #%u",
@@ -105,7 +110,8 @@ static void draw(struct differences *d)
     drawing_axis_x(d->drawing, &d->x, top, bottom, text);
     drawing_line(d->drawing, "axis", zero, top - 6, zero, bottom);
     for (uint32_t i = 0; i < d->n; i++) {
-        draw_row(d, i, top + i * row);
+        top += draw_label(d, "tick", i, top) + interval;
+        draw_interval(d, i, top - 10);
     }
     if (d->n < d->n_all) {
         (void)snprintf(text, sizeof(text), "%u of %u distinct results, evenly spaced by rank", d->n,
@@ -126,7 +132,8 @@ bool figure_difference(struct drawing *drawing, const struct figure_focus *focus
 
     if (drawn) {
         util_text_format(&note,
-                         "%s%s%s is %s. It loses the least work among the most reliable settings.",
+                         "%s%s%s is %s. It loses the least work among the most reliable settings. "
+                         "Labels show what differs from it.",
                          drawing->note != NULL ? drawing->note : "",
                          drawing->note != NULL ? "\n" : "", least->short_name, least->label);
         noted.note = util_text_string(&note);

@@ -51,13 +51,51 @@ uint32_t distinct_merge(struct distinct_row *rows, uint32_t n)
     return n_kept;
 }
 
-void distinct_name(const struct grid *grid, const struct distinct_row *row, struct util_text *text)
+// Appends nothing if the points differ in no axis, as those of different scenarios can.
+static void add_differences(const struct grid *grid, const struct grid_point *point,
+                            const struct grid_point *reference, struct util_text *text)
+{
+    const size_t start = text->size;
+    for (uint32_t a = 0; a < grid->n_axes; a++) {
+        char words[UTIL_UNITS_SIZE];
+        if (point->values[a] != GRID_NONE && point->values[a] != reference->values[a]) {
+            util_text_format(text, "%s %s=%s", text->size > start ? "," : "",
+                             grid_axis_title(&grid->axes[a]),
+                             grid_value(&grid->axes[a], point->values[a], words));
+        }
+    }
+}
+
+void distinct_name(const struct grid *grid, const struct distinct_row *row, uint32_t reference,
+                   struct util_text *text)
 {
     const struct grid_point *point = &grid->points[row->point];
     util_text_add(text, point->short_name);
-    // The end of a long label is cut, so this comes first.
     if (row->n_equal > 0) {
         util_text_format(text, " (and %u equal)", row->n_equal);
     }
-    util_text_format(text, " %s", point->label);
+    const size_t size = text->size;
+    add_differences(grid, point, &grid->points[reference], text);
+    if (text->size == size) {
+        util_text_format(text, " %s", point->label);
+    }
+}
+
+void distinct_explain_names(const struct grid *grid, uint32_t reference, struct util_text *note)
+{
+    const struct grid_point *point = &grid->points[reference];
+    if (grid->n_axes > 1 && grid->n_points > 1) {
+        util_text_format(note, "%sLabels show what differs from %s, which has %s.",
+                         note->size > 0 ? "\n" : "", point->short_name, point->label);
+    }
+}
+
+double distinct_label(struct drawing *drawing, const char *class, const struct grid *grid,
+                      const struct distinct_row *row, uint32_t reference, double x, double top)
+{
+    struct util_text name = {0};
+    distinct_name(grid, row, reference, &name);
+    const double height = drawing_rows(drawing, class, x, top, util_text_string(&name));
+    util_text_release(&name);
+    return height;
 }

@@ -4,6 +4,7 @@
 #ifndef RECOUP_CHARTS_DISTINCT_H
 #define RECOUP_CHARTS_DISTINCT_H
 
+#include "charts/drawing.h"
 #include "database/grid/grid.h"
 
 #define DISTINCT_VALUES_MAX 16u
@@ -18,7 +19,14 @@ struct distinct_row {
 // Keeps, by ascending rank, one of each set of rows that are equal within the three digits that
 // are shown. Returns their number.
 uint32_t distinct_merge(struct distinct_row *rows, uint32_t n);
-// Appends the number and the label of a row's point, and for how many others it stands.
-void distinct_name(const struct grid *grid, const struct distinct_row *row, struct util_text *text);
+// Appends the number of a row's point, for how many others it stands, and the values in which it
+// differs from the point `reference`. That point itself gets its whole label.
+void distinct_name(const struct grid *grid, const struct distinct_row *row, uint32_t reference,
+                   struct util_text *text);
+// Appends a line with the values of `reference`, if such names can omit any.
+void distinct_explain_names(const struct grid *grid, uint32_t reference, struct util_text *note);
+// Draws or measures that name as drawing_rows does, and returns its height.
+double distinct_label(struct drawing *drawing, const char *class, const struct grid *grid,
+                      const struct distinct_row *row, uint32_t reference, double x, double top);
 
 #endif

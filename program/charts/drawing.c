@@ -5,7 +5,6 @@
 #include <string.h>
 
 #define MARGIN_ALONE 10.0 // around a drawing that no page surrounds
-#define NOTE_ROW 16.0
 #define LEGEND_ROW 18.0
 #define LEGEND_MARK 16.0
 #define LEGEND_GAP 14.0
@@ -78,40 +77,47 @@ void drawing_begin_variant(struct drawing *drawing, double height)
     util_text_add(drawing->text, " preserveAspectRatio=\"xMinYMin\">\n");
 }
 
-// The size of the next row of a note, which ends after a word unless that fills the row.
-static size_t note_row(const struct drawing *drawing, const char *note)
+bool drawing_splits_quantity(const char *string, size_t end)
 {
-    size_t room = (size_t)(drawing->width / DRAWING_CHARACTER);
-    size_t size = strcspn(note, "\n");
+    const size_t slot = strlen("slot-");
+
+    return (end > 0 && string[end] == ' ' && string[end - 1] >= '0' && string[end - 1] <= '9') ||
+           (end >= slot && strncmp(string + end - slot, "slot-", slot) == 0);
+}
+
+// The size of the next row of a text, which ends after a word unless that fills the row.
+static size_t measure_row(const char *string, size_t room)
+{
+    size_t size = strcspn(string, "\n");
     size_t end = room;
 
     if (size <= room) {
         return size;
     }
-    while (end > 0 && note[end] != ' ') {
+    while (end > 0 && (string[end] != ' ' || drawing_splits_quantity(string, end))) {
         end--;
     }
-    return end > 0 ? end : strcspn(note, " \n");
+    return end > 0 ? end : strcspn(string, " \n");
 }
 
-// Returns the height of the note. Draws it below `top` if `is_drawn`.
-static double place_note(struct drawing *drawing, double top, bool is_drawn)
+double drawing_rows(struct drawing *drawing, const char *class, double x, double top,
+                    const char *string)
 {
+    const uint32_t room = (uint32_t)((drawing->width - x) / DRAWING_CHARACTER);
     struct util_text row = {0};
     double height = 0;
 
-    for (const char *note = drawing->note; note != NULL && *note != '\0';) {
-        size_t size = note_row(drawing, note);
+    while (string != NULL && *string != '\0') {
+        size_t size = measure_row(string, room);
 
-        height += NOTE_ROW;
-        if (is_drawn) {
+        height += DRAWING_ROW;
+        if (class != NULL) {
             util_text_clear(&row);
-            util_text_bytes(&row, note, size);
-            drawing_text_cut(drawing, "note", 0, top + height - 4, DRAWING_START,
-                             util_text_string(&row),
-                             (uint32_t)(drawing->width / DRAWING_CHARACTER));
+            util_text_bytes(&row, string, size);
+            drawing_text_cut(drawing, class, x, top + height - 4, DRAWING_START,
+                             util_text_string(&row), room);
         }
-        note += size + (note[size] != '\0' ? 1 : 0);
+        string += size + (string[size] != '\0' ? 1 : 0);
     }
     util_text_release(&row);
     return height;
@@ -123,7 +129,7 @@ void drawing_begin(struct drawing *drawing, double height, const char *label)
     double margin = drawing->alone ? MARGIN_ALONE : 0;
     double note_top = height;
 
-    height += place_note(drawing, note_top, false);
+    height += drawing_rows(drawing, NULL, 0, note_top, drawing->note);
     util_text_add(text, "<svg");
     if (drawing->alone) {
         util_text_add(text, " xmlns=\"http://www.w3.org/2000/svg\"");
@@ -141,7 +147,7 @@ void drawing_begin(struct drawing *drawing, double height, const char *label)
         drawing_box(drawing, "paper", -margin, -margin, drawing->width + 2 * margin,
                     height + 2 * margin, NULL);
     }
-    (void)place_note(drawing, note_top, true);
+    (void)drawing_rows(drawing, "note", 0, note_top, drawing->note);
 }
 
 void drawing_end(struct drawing *drawing)

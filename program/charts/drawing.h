@@ -12,6 +12,7 @@
 #define DRAWING_NARROW 344.0  // of a phone
 #define DRAWING_SERIES 8u     // classes s0 to s7, each with a marker of its own
 #define DRAWING_CHARACTER 6.4 // average width of a character, for what must fit
+#define DRAWING_ROW 16.0      // height of a row of drawing_rows
 
 struct drawing {
     struct util_text *text; // borrowed
@@ -48,6 +49,12 @@ void drawing_text(struct drawing *drawing, const char *class, double x, double y
 // At most `columns` characters of it.
 void drawing_text_cut(struct drawing *drawing, const char *class, double x, double y,
                       enum drawing_anchor anchor, const char *string, uint32_t columns);
+// A text, which may be NULL, in as many rows below `top` as it needs. Returns their height. With
+// NULL as the class, it draws nothing.
+double drawing_rows(struct drawing *drawing, const char *class, double x, double top,
+                    const char *string);
+// Whether a row that ends at this byte would part a number from its unit, or "slot-" from "h".
+bool drawing_splits_quantity(const char *string, size_t end);
 // An upper estimate of the width of a text of 11 px in any common font, and of one of its bytes.
 double drawing_text_width(const char *string);
 double drawing_character_width(char byte);

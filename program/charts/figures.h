@@ -140,8 +140,8 @@ struct figure_cell figure_plane(const struct figure_focus *focus, uint32_t acros
 bool figure_heat(struct drawing *drawing, const struct figure_focus *focus, uint32_t across,
                  uint32_t down, enum grid_metric metric);
 // Mean lost work per run by cause, and mean outage per failover by phase, a bar per point.
-bool figure_causes(struct drawing *drawing, const struct grid *grid);
-bool figure_outage(struct drawing *drawing, const struct grid *grid);
+bool figure_causes(struct drawing *drawing, const struct figure_focus *focus);
+bool figure_outage(struct drawing *drawing, const struct figure_focus *focus);
 // Lost work or delay against the moment of the crash.
 bool figure_curve(struct drawing *drawing, const struct figure_focus *focus,
                   enum grid_metric metric);

@@ -48,6 +48,19 @@ static bool can_break(const char *string, size_t end)
             string[end - 2] <= 'z');
 }
 
+// The end of a row that has room for `size` bytes. Only a narrow column splits a quantity.
+static size_t find_break(const char *string, size_t size)
+{
+    size_t in_quantity = 0;
+    for (size_t end = size; end > 0; end--) {
+        if (can_break(string, end) && !drawing_splits_quantity(string, end)) {
+            return end;
+        }
+        in_quantity = in_quantity == 0 && can_break(string, end) ? end : in_quantity;
+    }
+    return in_quantity > 0 ? in_quantity : size;
+}
+
 static void draw_paragraph(struct drawing *drawing, struct paragraph *paragraph, const char *string)
 {
     static const char ellipsis[] = "\xe2\x80\xa6";
@@ -55,11 +68,7 @@ static void draw_paragraph(struct drawing *drawing, struct paragraph *paragraph,
     for (uint32_t n = 1; *string != '\0' && n <= paragraph->n_rows_max; n++) {
         size_t size = count_fitting(string, paragraph->room);
         const bool is_cut = string[size] != '\0' && n == paragraph->n_rows_max;
-        size_t end = size;
-        while (end > 0 && !can_break(string, end)) {
-            end--;
-        }
-        size = end > 0 ? end : size;
+        size = find_break(string, size);
         if (is_cut) {
             size = count_fitting(string, paragraph->room - drawing_text_width(ellipsis));
         }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page is complete without this: it fits tables to the screen, and copies code.
+/* global setProse */
 (function () {
   "use strict";
 
@@ -60,6 +61,7 @@
           cell.classList.add("pair");
       }
   });
+  each("p, figcaption", setProse);
   each("pre.paste", copyable);
   each("details", function (details) { details.addEventListener("toggle", fitAll); });
   window.addEventListener("resize", fitAll);

@@ -14,6 +14,11 @@ static const unsigned char web_page_css_bytes[] = {
 };
 const struct web_file web_page_css = WEB_FILE(web_page_css_bytes);
 
+static const unsigned char web_prose_js_bytes[] = {
+#embed "prose.js"
+};
+const struct web_file web_prose_js = WEB_FILE(web_prose_js_bytes);
+
 static const unsigned char web_page_js_bytes[] = {
 #embed "page.js"
 };

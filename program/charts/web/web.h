@@ -16,6 +16,7 @@ struct web_file {
 
 extern const struct web_file web_figure_css; // colours and lines of figures
 extern const struct web_file web_page_css;
+extern const struct web_file web_prose_js; // for the scripts of both pages
 extern const struct web_file web_page_js;
 
 #endif

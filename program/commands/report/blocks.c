@@ -38,10 +38,12 @@ static const char *name_reproduced_run(const struct overview *overview)
     if (!overview->focus.recommends) {
         return has_advice ? "a run of a configuration that lacks the advised options" : "one run";
     }
-    return has_advice && overview->grid->has_fixes
-               ? "a run with the recommended values and all fixes of the sweep, which can differ "
-                 "from the advised ones"
-               : "a run of the recommended configuration";
+    if (!overview->grid->has_fixes) {
+        return "a run of the recommended configuration";
+    }
+    return has_advice ? "a run with the recommended values and all fixes of the sweep, which can "
+                        "differ from the advised ones"
+                      : "a run with the recommended values and all fixes of the sweep";
 }
 
 void overview_reproduce(const struct overview *overview, enum document_markup markup,

@@ -288,6 +288,7 @@ static void foot(struct html *page)
     escaped(page, slash != NULL ? slash + 1 : path);
     add(page, "</code>. Lost work is the slot time spent on results that were discarded.</p>\n");
     add(page, "</footer>\n<script>\n");
+    file(page, &web_prose_js);
     file(page, &web_page_js);
     add(page, "</script>\n</body>\n</html>\n");
 }

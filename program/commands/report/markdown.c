@@ -92,10 +92,10 @@ bool overview_draw(const struct overview *overview, const struct overview_choice
         return svg_of_axes(focus, choice, drawing, why);
     case OVERVIEW_CAUSES:
         *why = "no run lost any work";
-        return figure_causes(drawing, focus->grid);
+        return figure_causes(drawing, focus);
     case OVERVIEW_OUTAGE:
         *why = "no finished run had a failover";
-        return figure_outage(drawing, focus->grid);
+        return figure_outage(drawing, focus);
     case OVERVIEW_DIFFERENCE:
         *why = "it needs two points with common seeds";
         return figure_difference(drawing, focus);

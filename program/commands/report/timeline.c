@@ -93,7 +93,8 @@ static void gather(void *context, const struct sim_trace_record *record)
            : record->arg_values[1] > 0  ? TIMELINE_AGAIN
                                         : TIMELINE_KEPT;
     g->lane->has_copies = g->lane->has_copies || work == TIMELINE_COPY;
-    for (uint32_t b = (uint32_t)((double)record->time_ns / width); b < TIMELINE_BINS; b++) {
+    for (uint32_t b = (uint32_t)fmin((double)record->time_ns / width, TIMELINE_BINS);
+         b < TIMELINE_BINS; b++) {
         double from = fmax(b * width, (double)record->time_ns);
         double to = fmin((b + 1) * width, (double)until);
 
@@ -154,14 +155,19 @@ static bool make_lane(const struct grid *grid, const struct run_observation *run
     return made;
 }
 
-// When the later of two runs ends. The grid has that time only for a job that finishes.
+// When the later of two runs ends. The grid has that time only for a job that finishes. A hung run
+// lasts until the time limit, which would leave the work of both runs a few pixels.
 static bool read_end(const struct grid *grid, const struct run_observation *a,
                      const struct run_observation *b, int64_t *end_ns, struct util_text *why)
 {
     struct database_statement s;
 
     database_statement_init(&s, grid->database.connection,
-                            "SELECT max(job_makespan_ns) FROM run WHERE id IN (?, ?)");
+                            "SELECT max(CASE WHEN id IN (?, ?) AND job_faultless_makespan_ns > 0"
+                            " THEN min(job_makespan_ns, 2 * job_faultless_makespan_ns)"
+                            " ELSE job_makespan_ns END) FROM run WHERE id IN (?, ?)");
+    database_statement_i64(&s, a->outcome == MODEL_OUTCOME_HUNG ? a->id : 0);
+    database_statement_i64(&s, b->outcome == MODEL_OUTCOME_HUNG ? b->id : 0);
     database_statement_i64(&s, a->id);
     database_statement_i64(&s, b->id);
     *end_ns = database_statement_row(&s) ? sqlite3_column_int64(s.statement, 0) : 0;
@@ -243,10 +249,13 @@ static void draw_outages(struct drawing *drawing, const struct timeline_lane *la
     for (uint32_t i = 0; i < lane->n_outages && i < TIMELINE_OUTAGES_MAX; i++) {
         const struct timeline_outage *outage = &lane->outages[i];
         double from = util_scale_place(x, (double)outage->at_ns);
-        double to = util_scale_place(x, (double)outage->until_ns);
+        double to = util_scale_place(x, fmin((double)outage->until_ns, x->high));
         char words[64];
         char duration[UTIL_UNITS_SIZE];
 
+        if ((double)outage->at_ns > x->high) {
+            break;
+        }
         (void)snprintf(words, sizeof(words), "outage %s",
                        util_duration(duration, outage->until_ns - outage->at_ns));
         drawing_box(drawing, "down", from, top, fmax(to - from, 1), bottom - top, words);
@@ -306,7 +315,9 @@ static void draw_lane(const struct timeline *timeline, const struct figure_focus
     for (uint32_t w = 0; w < TIMELINE_WORK; w++) {
         draw_area(drawing, lane, x, &y, w);
     }
-    drawing_line(drawing, "wait", end, top, end, bottom);
+    if (lane->makespan_ns <= timeline->end_ns) {
+        drawing_line(drawing, "wait", end, top, end, bottom);
+    }
 }
 
 static void draw_legend(const struct timeline *timeline, struct drawing *drawing)

@@ -36,7 +36,7 @@ struct timeline_lane {
 struct timeline {
     uint32_t n_lanes;
     struct timeline_lane lanes[2]; // the focus's contrast, then its center; or the only point
-    int64_t end_ns;                // of the longer one
+    int64_t end_ns;                // of the longer one; a hung one is cut short
 };
 
 // Simulates the runs. False where there is nothing to draw; `why` says in a sentence what is

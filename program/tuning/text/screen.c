@@ -457,8 +457,13 @@ void selection_document(const struct selection *selection, struct document *docu
 uint32_t selection_report_document(const struct selection *selection, struct document *document)
 {
     add_opening(selection, document);
+    const uint32_t n_opening = document->n_blocks;
+
     add_actions(selection, document);
-    const uint32_t n_leading = document->n_blocks;
+    // Without options to paste, the chart is what the reader came for.
+    const bool has_options =
+        selection_has_advice(selection) || selection_has_own_options(selection);
+    const uint32_t n_leading = has_options ? document->n_blocks : n_opening;
 
     add_comparisons(selection, document);
     return n_leading;

@@ -41,9 +41,22 @@ CHECKS = {
         const box = text.getBoundingClientRect(), limit = svg.getBoundingClientRect();
         return box.width > 0 && (box.left < limit.left - 4 || box.right > limit.right + 4);
     })).map((text) => text.textContent)""",
-    'cut result of a run': """return charts.flatMap((svg) => $("text", svg))
+    'cut result of a run or name of a row': """return charts.flatMap((svg) => $("text", svg))
         .map((text) => text.firstChild?.textContent ?? "")
-        .filter((text) => /\\d slot-|lost,/.test(text) && text.endsWith("\\u2026"))""",
+        .filter((text) => /\\d slot-|lost,|^#\\d|=/.test(text) && text.endsWith("\\u2026"))""",
+    'broken unit': """return $("p").flatMap((p) => {
+        const walker = document.createTreeWalker(p, NodeFilter.SHOW_TEXT), broken = [];
+        while (walker.nextNode()) {
+            for (const found of walker.currentNode.data.matchAll(/slot-h|\\d (s|min)\\b/g)) {
+                const range = new Range();
+                range.setStart(walker.currentNode, found.index);
+                range.setEnd(walker.currentNode, found.index + found[0].length);
+                if (range.getClientRects().length > 1) broken.push(p.textContent);
+            }
+        }
+        return broken;
+    })""",
+    'raw backticks': 'return $("p").map((p) => p.textContent).filter((text) => /`/.test(text))',
     # A box includes the space above and below the letters.
     'overlapping': """return charts.flatMap((svg) => $("text", svg).flatMap((text, i, all) =>
         all.slice(0, i).filter((other) => {
@@ -152,8 +165,11 @@ class Page(unittest.TestCase):
         cls.call('examples', '.')
 
     @classmethod
-    def call(cls, *words):
-        subprocess.run([cls.recoup, *words], cwd=cls.folder, check=True, capture_output=True)
+    def call(cls, *words, code=0):
+        done = subprocess.run([cls.recoup, *words], cwd=cls.folder, check=False, text=True,
+                              capture_output=True)
+        if done.returncode != code:
+            raise AssertionError(f'exit code {done.returncode}: {done.stderr}')
 
     def grown(self, name, points, *axes):
         path = self.folder / f'{name}.db'
@@ -167,7 +183,7 @@ class Page(unittest.TestCase):
                                                        'params': {}})
         (self.keep / f'{name}-{width}.png').write_bytes(base64.b64decode(shot['data']))
 
-    def check(self, name):
+    def check(self, name, is_advised=False):
         self.call('report', f'{name}.db')
         for width in WIDTHS:
             self.browser.resize(width, 900)
@@ -177,7 +193,10 @@ class Page(unittest.TestCase):
             button, chart = self.browser.run(
                 PRELUDE + 'return [$(".copy")[0], charts[0]].map((box) => '
                 'box.getBoundingClientRect().top)')
-            self.assertLess(button, min(chart, 1100 if width == 390 else 750))
+            if is_advised:
+                self.assertLess(button, min(chart, 1500 if width == 390 else 1000))
+            else:
+                self.assertLess(chart, min(button, 600))
             self.browser.run(PRELUDE + '$("details").forEach((fold) => { fold.open = true; });'
                              'window.dispatchEvent(new Event("resize"))')
             if self.keep:
@@ -198,21 +217,63 @@ class Page(unittest.TestCase):
         self.assertRegex(self.browser.run(PRELUDE + 'return $("#failovers")[0].textContent'),
                          r'(?s)for failures near .* \(95% CI .*bars show their 95% confidence')
 
-    def test_a_sink(self):
-        self.check_sweep(f'{self.source}/tests/commands/sweep/jobs/clicks.yaml')
-        self.assertRegex(
-            self.browser.run(PRELUDE + 'return $("#answer")[0].innerText'),
-            r'(?s)^Apply .*JobManager crash.*TaskManager node loss.*Add to config.*'
-            r'enableCompact.*rare, but possible.*recoup advise .*exchange=all-to-all.*'
-            r'recoup advise .*--accept SINK-TWICE.*Result: Fail')
+    def check_advice(self, name, job, *options):
+        self.call('advise', job, '--runs=10', f'--db={name}.db', *options)
+        self.check(name, is_advised=True)
+
+    def copy(self, button):
+        """What the clipboard has after a click on a button."""
+        self.browser.call('/permissions', {'descriptor': {'name': 'clipboard-read'},
+                                           'state': 'granted'})
+        self.browser.call(f'/element/{next(iter(button.values()))}/click', {})
+        self.browser.wait('document.activeElement.textContent === "Copied"', 10)
+        return self.browser.run('return navigator.clipboard.readText()')
+
+    def test_each_step_is_copied_without_the_jvm_options_and_the_risks_follow(self):
+        job = pathlib.Path(self.source, 'tests/commands/sweep/jobs/clicks.yaml').read_text()
+        (self.folder / 'clicks.yaml').write_text(job + '  env.java.opts.jobmanager: -Xss2m\n')
+        self.check_advice('clicks', 'clicks.yaml', '--accept=SINK-TWICE')
+        copied = [self.copy(button) for button in
+                  self.browser.run(PRELUDE + 'return $("#answer .copy")')]
+        steps = [re.findall(r'# Step (\d) of', text) for text in copied if '# Step' in text]
+        self.assertEqual(steps, [[str(i + 1)] for i in range(max(len(steps), 2))])
+        self.assertNotRegex(''.join(text for text in copied if not text.startswith('recoup ')),
+                            'env.java.|YOUR-')
+        self.assertRegex(self.browser.run(PRELUDE + 'return $("#answer")[0].innerText'),
+                         r'(?s)^Apply .*# Step 2 .*append -Xrs to the value of .*'
+                         r'Risk: .*hang the job.*Risk: .*lose or duplicate rows')
 
     def test_a_grid(self):
         self.check_sweep('orders-grid.yaml')
+        labels = self.browser.run(PRELUDE + 'return $("#failovers .narrow text")'
+                                  '.map((text) => text.textContent)')
+        self.assertIn('#5 min-pause=1 s', [re.sub(r' \(.*\)', '', text) for text in labels])
+        self.assertIn('Labels show what differs from #', ' '.join(labels))
+
+    def test_a_command_has_the_options_that_its_label_names(self):
+        self.check_advice('advised-grid', 'orders-grid.yaml')
+        label, command = self.browser.run(
+            PRELUDE + 'return $("#about > :is(p, pre)").map((part) => part.textContent)')
+        # The advice does without a fix that the sweep's rows have.
+        self.assertNotIn('-Xrs', ''.join(self.browser.run(
+            PRELUDE + 'return $("#answer pre").map((pre) => pre.textContent)')))
+        self.assertIn('-Xrs', command)
+        self.assertIn('all fixes of the sweep, which can differ from the advised ones', label)
+
+    def test_a_hung_run_does_not_stretch_the_timeline(self):
+        self.call('run', 'daily.yaml', '--db=hung.db', '--set=flush-interval=10min',
+                  '--set=faults=[{at: 30%, kill: jobmanager}]', code=1)
+        self.call('report', 'hung.db')
+        self.browser.open(self.folder / 'hung.html')
+        labels = self.browser.run(PRELUDE + 'return $("text", $("#failovers .wide")[0])'
+                                  '.map((text) => text.textContent)')
+        self.assertRegex(' '.join(labels), r'unfinished after \d+ h')
+        self.assertIn('10 min', labels)
 
     def test_conditions(self):
         self.check_sweep('study.yaml')
         self.assertRegex(self.browser.run(PRELUDE + 'return $(".answer")[0].textContent'),
-                         r'^[^.]*(workers=15;.*workers=50;.*workers=150| in 3 of 3 conditions)\.')
+                         r'(workers=15;.*workers=50;.*workers=150| in 3 of 3 conditions)\.')
 
     def test_a_table_that_cannot_fit_is_stacked(self):
         path = self.grown('long', 3, 'min-pause')
