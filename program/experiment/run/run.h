@@ -36,6 +36,9 @@ const char *run_scenario_profile(const struct scenario *scenario);
 const char *run_master_name(enum recoup_profile profile);
 // "kill", "terminate", "store-error".
 const char *run_fault_kind_name(const struct model_fault *fault);
+// Appends a phrase such as "a JobManager crash".
+void run_describe_fault(const struct model_config *config, const struct model_fault *fault,
+                        struct util_text *text);
 
 // Appends a sentence if a failure type has replaced faults of the scenario.
 void run_describe_failure(const struct scenario *scenario, struct util_text *text);

@@ -14,12 +14,11 @@
 #include "models/run.h"
 #include "util/units.h"
 
-static void describe_fault(const struct run_view *run, const struct model_fault *fault,
-                           struct util_text *text)
+void run_describe_fault(const struct model_config *config, const struct model_fault *fault,
+                        struct util_text *text)
 {
-    const char *process = fault->process == MODEL_PROCESS_MASTER
-                              ? run_master_name(run->scenario->config.profile)
-                              : "TaskManager";
+    const char *process =
+        fault->process == MODEL_PROCESS_MASTER ? run_master_name(config->profile) : "TaskManager";
 
     switch (fault->kind) {
     case MODEL_FAULT_KILL:
@@ -113,7 +112,7 @@ static void describe_faults(const struct run_view *run, struct util_text *text)
         run_report_plural(text, count, "fault");
         util_text_add(text, ", including ");
     }
-    describe_fault(run, &faults[first->fault], text);
+    run_describe_fault(&run->scenario->config, &faults[first->fault], text);
     util_text_format(text, " at %s", util_duration(time, first->at_ns));
 }
 

@@ -2,6 +2,7 @@
 #define _POSIX_C_SOURCE 200809L
 #include "tools/play/module.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -71,17 +72,29 @@ static void put_named(struct util_text *text, const char *name, int64_t time_ns,
     util_json_end_array(&json);
 }
 
+// The loader numbers the faults that the user has not named.
+static bool is_named(const struct model_fault *fault)
+{
+    const size_t size = strlen("fault-");
+
+    return strncmp(fault->name, "fault-", size) != 0 ||
+           fault->name[size + strspn(fault->name + size, "0123456789")] != '\0';
+}
+
 static void put_strike(struct gathering *g, const struct sim_trace_record *record)
 {
     struct util_text words = {0};
 
-    util_text_format(&words, "Fault \"%s\" is injected", record->name);
+    util_text_add(&words, "A fault is injected");
     for (uint32_t i = 0; i < g->config->n_faults; i++) {
         const struct model_fault *fault = &g->config->faults[i];
 
-        if (fault->name == record->name && fault->process == MODEL_PROCESS_STORAGE) {
+        if (fault->name == record->name) {
             util_text_add(&words, ": ");
-            run_storage_fault(fault, &words);
+            run_describe_fault(g->config, fault, &words);
+            if (is_named(fault)) {
+                util_text_format(&words, " ('%s')", fault->name);
+            }
         }
     }
     put_named(&g->strikes, util_text_string(&words), record->time_ns, 0);
@@ -94,7 +107,13 @@ static void put_storage_effects(struct gathering *g, const struct model_result *
 
     for (uint32_t i = 0; run_storage_effect_find(g->config, result, &i, &effect); i++) {
         struct util_text words = {0};
+        struct model_fault renamed;
 
+        if (effect.fault != NULL && !is_named(effect.fault)) {
+            renamed = *effect.fault;
+            (void)snprintf(renamed.name, sizeof(renamed.name), "%s", run_fault_kind_name(&renamed));
+            effect.fault = &renamed;
+        }
         run_storage_effect(g->config, &effect, &words);
         put_named(&g->strikes, util_text_string(&words), effect.hits->at_ns, 0);
         util_text_release(&words);

@@ -10,7 +10,7 @@
 //
 //   {"result": what `recoup run --format json` prints, "stages": [names], "causes": [[name,
 //    meaning]], "slots": slots a worker, "workers": n,
-//    "attempts": [worker, slot, stage, subtask, number, lost, start_ns, duration_ns, ...],
+//    "attempts": [worker, slot, stage, subtask, number, lost, start_ns, duration_ns, copy, ...],
 //    "masters": [incarnation, start_ns, duration_ns, ...], "phases": [[name, start_ns,
 //    duration_ns]], "buffer": [at_ns, bytes, ...], "strikes": [[name, at_ns]],
 //    "seeds": [as strings], "findings": [{"rule", "severity", "title", "message"}],

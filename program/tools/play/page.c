@@ -12,10 +12,12 @@
 #include "loader/failure.h"
 #include "tools/play/assets.h"
 #include "tools/play/screen.h"
+#include "tools/play/warnings.h"
 #include "util/json.h"
 #include "util/markup.h"
 
-static void put_slider(struct util_json *json, const struct play_slider *slider)
+static void put_slider(struct util_json *json, const struct play_page *page,
+                       const struct play_slider *slider)
 {
     util_json_object(json);
     util_json_put_string(json, "key", slider->key);
@@ -34,6 +36,7 @@ static void put_slider(struct util_json *json, const struct play_slider *slider)
         util_json_end_object(json);
     }
     util_json_end_array(json);
+    play_warnings(page, slider, json);
     util_json_end_object(json);
 }
 
@@ -115,7 +118,7 @@ static void put_data(const struct play_page *page, struct util_text *text)
     put_advice(&json, page);
     util_json_put_array(&json, "sliders");
     for (uint32_t i = 0; i < page->n_sliders; i++) {
-        put_slider(&json, &page->sliders[i]);
+        put_slider(&json, page, &page->sliders[i]);
     }
     util_json_end_array(&json);
     put_suppressed(&json, page->context);
@@ -158,6 +161,7 @@ static void put_mark(const struct play_page *page, const char *mark, size_t size
     } else if (strncmp(mark, "module", size) == 0) {
         put_inside_script(html, page->module, page->module_size);
     } else {
+        util_text_bytes(html, web_prose_js.bytes, web_prose_js.size);
         util_text_bytes(html, play_js.bytes, play_js.size);
     }
 }

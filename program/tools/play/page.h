@@ -21,7 +21,7 @@ struct play_step {
 
 struct play_slider {
     const char *key, *name; // of a Flink option
-    bool is_linked;         // with the advice, only one such slider leads, and the others follow it
+    bool is_linked;         // with the advice, the first such slider that is moved leads the rest
     struct play_step steps[PLAY_STEPS_MAX]; // in rising order
     uint32_t n_steps;
     uint32_t current, advised; // indices of steps

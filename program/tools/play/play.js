@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+/* global setProse */
 'use strict';
 (() => {
 const data = JSON.parse(document.getElementById('data').textContent);
@@ -93,10 +94,12 @@ const OUTCOMES = {finished: 'finishes', failed: 'fails', hung: 'hangs',
 function decisions(run) {
   const list = run.strikes.map(([text, at]) => ({at, text: `${text}.`}));
   for (const [phase, at, length] of run.phases) {
-    list.push({at, text: `${PHASES[phase][1]} (${duration(length)}).`});
+    if (at <= run.end) list.push({at, text: `${PHASES[phase][1]} (${duration(length)}).`});
   }
   const job = run.result.job;
-  list.push({at: job.makespan_ns, text: `The job ${OUTCOMES[job.outcome]}.`});
+  list.push(run.hangsAt === null ? {at: job.makespan_ns, text: `The job ${OUTCOMES[job.outcome]}.`}
+    : {at: run.hangsAt,
+       text: `The job hangs until the simulation ends at ${duration(job.makespan_ns)}.`});
   list.sort((a, b) => a.at - b.at);
   // The buttons step by time, so events of one moment share a stop.
   return [...new Set(list.map(({at}) => at))].map((at) =>
@@ -156,6 +159,30 @@ function stageBars(run) {
     if (free >= 0) rows[free].push(bar);
   }
   return sorted.reverse(); // so that the long ones are drawn on top
+}
+
+// When the work of a hung run stops; null for any other run. Whatever hangs lasts until the time
+// limit. A job that restarts forever counts as hung once it has had the time for a whole rerun.
+function findHang(run) {
+  const {outcome, makespan_ns: limit, faultless_makespan_ns: faultless} = run.result.job;
+  if (outcome !== 'hung') return null;
+  const lastFault = run.strikes.reduce((last, [, at]) => Math.max(last, at), 0);
+  let last = lastFault;
+  const note = (from, length) => {
+    last = Math.max(last, from + length < limit ? from + length : from);
+  };
+  for (const [, from, length] of run.phases) note(from, length);
+  for (let i = 0; i < run.attempts.length; i += ATTEMPT) note(...run.attempts.slice(i + 6, i + 8));
+  return Math.min(last, faultless > 0 ? lastFault + 2 * faultless : limit);
+}
+
+// Adds what the timeline needs to a run.
+function prepare(run) {
+  const {makespan_ns: makespan, faultless_makespan_ns: faultless} = run.result.job;
+  run.bars = stageBars(run);
+  run.hangsAt = findHang(run);
+  run.end = run.hangsAt === null ? makespan
+    : Math.min(makespan, run.hangsAt + Math.max(run.hangsAt, faultless || 0, 1e9) / 4);
 }
 
 // Draws a bar with as much of its label as fits before `limit`.
@@ -247,6 +274,17 @@ function drawSlots(c, run, view, now) {
   }
 }
 
+function drawHang(c, run, view, now) {
+  if (run.hangsAt === null || run.hangsAt > now) return;
+  const left = Math.max(view.x(run.hangsAt), GUTTER);
+  c.fillStyle = colour('--lost');
+  c.globalAlpha = .15;
+  c.fillRect(left, view.slots, view.x(now) - left, view.slotsHeight);
+  c.globalAlpha = 1;
+  c.fillStyle = colour('--ink');
+  c.fillText('hangs \u2192', left + 3, view.slots + view.slotsHeight / 2 + 4);
+}
+
 function drawLog(c, run, view, now) {
   const most = run.buffer.reduce((most, value, i) => i % 2 ? Math.max(most, value) : most, 1);
   const y = (size) => view.height - 1 - size / most * (view.height - 1 - view.log);
@@ -282,9 +320,12 @@ function draw(canvas, run, shown, now, selection) {
               Math.min(view.width, ...next.map((b) => view.x(Math.max(b.from, bar.to)))));
   }
   drawSlots(c, run, view, now);
+  drawHang(c, run, view, now);
   drawLog(c, run, view, now);
   c.fillStyle = colour('--ink');
-  c.fillRect(view.x(Math.min(run.result.job.makespan_ns, now)), view.master - 3, 1, view.height);
+  if (run.hangsAt === null || now < view.to) { // a hung run has no end to mark
+    c.fillRect(view.x(Math.min(run.result.job.makespan_ns, now)), view.master - 3, 1, view.height);
+  }
   if (selection) {
     c.globalAlpha = .2;
     c.fillRect(view.x(selection[0]), 0, view.x(selection[1]) - view.x(selection[0]), view.height);
@@ -324,11 +365,13 @@ const ask = makeWorker(), askSecond = makeWorker();
 const FIRST_CRASH = data.calm ? 50 : null;
 const HINT = byId('moment').textContent;
 const SEED_MAX = 2n ** 63n - 1n;
-// `moved` maps each slider that the user has moved to its step.
+// `moved` maps each slider that the user has moved to its step, and `ownCrash` is the last time
+// that the user has chosen. Only Reset forgets them.
 const initialState = () => ({
     isAdvised : true,
     moved : new Map(),
     crash : FIRST_CRASH,
+    ownCrash : null,
     failure : data.failure,
     seed : data.seed,
     zoom : null
@@ -345,37 +388,33 @@ const pathOf = (set) => set.slice(0, set.indexOf('='));
 const valueOf = (set) => set.slice(set.indexOf('=') + 1);
 const startOf = (slider) => state.isAdvised ? slider.advised : slider.current;
 const setOf = ([ slider, step ]) => `config.${slider.key}=${slider.steps[step].text}`;
-// The options that follow the moved sliders, unless their own slider was moved.
-function dependents()
-{
-    const own = [...state.moved ].map(setOf).map(pathOf);
-    return [...state.moved ]
-        .map(([ slider, step ]) => slider.steps[step])
-        .flatMap((step) => state.isAdvised ? step.advisedDependents : step.dependents)
-        .filter((set) => !own.includes(pathOf(set)));
+// The options that follow the moved sliders, unless their own slider was moved. Two linked timeouts
+// would ask for values that do not fit together, so only the first of them leads.
+function dependents() {
+  const own = [...state.moved].map(setOf).map(pathOf);
+  const leader = data.sliders.find((slider) => slider.isLinked && state.moved.has(slider));
+  return [...state.moved]
+    .filter(([slider]) => !state.isAdvised || !slider.isLinked || slider === leader)
+    .flatMap(([slider, step]) => state.isAdvised ? slider.steps[step].advisedDependents
+      : slider.steps[step].dependents)
+    .filter((set) => !own.includes(pathOf(set)));
 }
+const departures = () => [...state.moved].filter(([slider, step]) => step !== startOf(slider));
 function changes() {
-    const sets =
-        [...(state.isAdvised ? data.advice : []), ...dependents(), ...[...state.moved].map(setOf) ];
-    return [...new Map(sets.map((set) => [pathOf(set), set])).values() ];
+  const sets = [...(state.isAdvised ? data.advice : []), ...dependents(),
+    ...departures().map(setOf)];
+  return [...new Map(sets.map((set) => [pathOf(set), set])).values()];
 }
-function move(slider, step)
-{
-    for (const other of data.sliders) {
-        if (other === slider || (state.isAdvised && slider.isLinked && other.isLinked))
-            state.moved.delete(other);
-    }
-    if (step !== startOf(slider))
-        state.moved.set(slider, step);
+const isAdvice = () => state.isAdvised && departures().length === 0;
+function listItems(id, texts) {
+  byId(id).replaceChildren(...texts.map((text) => element('li', text)));
+  setProse(byId(id));
 }
-const isAdvice = () => state.isAdvised && state.moved.size === 0;
-const listItems = (id, texts) => byId(id).replaceChildren(
-  ...texts.map((textContent) => Object.assign(document.createElement('li'), {textContent})));
 const findings = (run) => run.findings.filter((f) => !data.suppressed.includes(f.rule));
 const setsOf = (own, seed = state.seed) => [...data.sets, ...crashSets(), ...own, `seed=${seed}`];
 
 function end() {
-  return Math.max(...Object.values(state.runs).map((run) => run.result.job.makespan_ns), 1);
+  return Math.max(...Object.values(state.runs).map((run) => run.end), 1);
 }
 const shown = () => state.zoom || [0, end()];
 function paint() {
@@ -402,15 +441,24 @@ function pan(share) {
   zoomTo(from + (to - from) * share, to + (to - from) * share);
 }
 
-// A job that fails early is not sooner done.
-const finished = (r, ns) => r.job.outcome === 'finished' && ns !== null ? ns : Infinity;
+// A run with a bad outcome wins nothing: it is short or cheap because it left work undone.
+const isGood = (r) => r.job.outcome === 'finished';
+const finished = (r, ns) => isGood(r) && ns !== null ? ns : Infinity;
+const DELAYS = {
+  failed: 'The effective delay of a failed job is the time until it failed, because it is then ' +
+    'submitted again.',
+  hung: 'The effective delay of a hung job is its duration without faults, assuming that it is ' +
+    'submitted again as soon as it is overdue.'};
 const ROWS = [
-  ['Job duration', (r) => `${duration(r.job.makespan_ns)} (${r.job.outcome.replace('-', ' ')})`,
+  ['Job duration', (r) => r.job.outcome === 'hung' ? 'does not finish (hung)'
+    : `${duration(r.job.makespan_ns)} (${r.job.outcome.replace('-', ' ')})`,
     (r) => finished(r, r.job.makespan_ns)],
-  ['Effective delay',
-    (r) => r.job.effective_delay_ns === null ? '-' : duration(r.job.effective_delay_ns),
+  ['Effective delay', (r) => r.job.effective_delay_ns === null ? '-'
+    : duration(r.job.effective_delay_ns) + (DELAYS[r.job.outcome] ? ' (see below)' : ''),
     (r) => finished(r, r.job.effective_delay_ns)],
-  ['JobManager outage', (r) => duration(r.job.outage_ns), (r) => r.job.outage_ns],
+  ['JobManager outage', (r) => r.job.outcome === 'hung' &&
+    r.failovers.some((f) => f.at_ns + f.outage_ns >= r.job.makespan_ns) ? 'does not end'
+    : duration(r.job.outage_ns), (r) => r.job.outage_ns],
   ['Lost work', (r) => slots(r.job.lost_work_ns), (r) => r.job.lost_work_ns],
   ['Subtasks not recovered', (r) => String(r.job.finished_forgotten), (r) => r.job.finished_forgotten],
   ['Event log', (r) => `${bytes(r.io.event_store.bytes)} in ${r.io.event_store.files} ` +
@@ -429,14 +477,15 @@ function numbers() {
     row.append(head);
     for (const run of [today, changed]) {
       const cell = row.insertCell();
-      // A line must not break at the hyphen of slot-hours.
-      cell.append(...words(run.result).split(/(\S+-\S+)/).map((textContent, i) => i % 2
-        ? Object.assign(document.createElement('span'), {textContent, className: 'whole'}) : textContent));
-      if (run === changed && value(changed.result) < value(today.result)) {
+      cell.textContent = words(run.result);
+      setProse(cell);
+      if (run === changed && isGood(run.result) && value(run.result) < value(today.result)) {
         cell.className = 'better';
       }
     }
   }
+  const outcomes = new Set([today, changed].map((run) => run.result.job.outcome));
+  say('delays', [...outcomes].flatMap((name) => DELAYS[name] || []).join(' '));
   // Tests compare them with those of `recoup run --format json`.
   byId('numbers').dataset.fingerprints =
       `${today.result.fingerprint} ${changed.result.fingerprint}`;
@@ -454,6 +503,7 @@ function outcome(job) {
 function say(id, text) {
   byId(id).textContent = text;
   byId(id).hidden = text === '';
+  setProse(byId(id));
 }
 
 function titleChanges(text)
@@ -470,14 +520,14 @@ function verdict() {
   say('cause', [...cause('', today), ...(changed.diagnosis === today.diagnosis ? []
     : cause('With the changes: ', changed))].join(' '));
   if (state.crash === null && data.calm) {
-    byId('verdict').textContent = 'This scenario has no faults. Move the failure time slider to ' +
-      'simulate a JobManager failure.';
+    say('verdict', 'This scenario has no faults. Move the failure time slider to simulate a ' +
+      'JobManager failure.');
     return;
   }
   const lost = (run) => `loses ${slots(run.result.job.lost_work_ns)} of work`;
-  byId('verdict').textContent = `In the run shown, the job ${a} and ${lost(today)}. ` +
+  say('verdict', `In the run shown, the job ${a} and ${lost(today)}. ` +
     (changes().length === 0 ? 'Move a slider to compare other settings.'
-      : `With the changes, it ${a === b ? 'also ' : ''}${b} and ${lost(changed)}.`);
+      : `With the changes, it ${a === b ? 'also ' : ''}${b} and ${lost(changed)}.`));
 }
 
 function copyOnClick(button, pre) {
@@ -522,6 +572,7 @@ function block({kind, label, text}) {
   if (kind === 'table') return [table(text, label)];
   const paragraph = element('p', text);
   if (kind === 'note') paragraph.prepend(element('b', `${label}: `));
+  setProse(paragraph);
   return [paragraph];
 }
 
@@ -532,9 +583,12 @@ function offer() {
       'type at many times.', {className: 'aside'});
     return data.screen.length ? [source, ...data.screen.flatMap(block)] : [];
   }
-  const varied = [...state.moved ]
-                     .filter(([ slider, step ]) => step !== slider.advised)
-                     .flatMap((moved) => ['--vary', shell(setOf(moved))]);
+  // A sweep would let a linked timeout follow another, unless it varies that one too.
+  const own = [...state.moved].filter(([slider, step]) => step !== slider.advised);
+  const hasLeader = own.some(([slider]) => slider.isLinked);
+  const varied = [...state.moved]
+    .filter(([slider, step]) => step !== slider.advised || (hasLeader && slider.isLinked))
+    .flatMap((moved) => ['--vary', shell(setOf(moved))]);
   if (varied.length === 0) {
       return data.advice.length
                  ? [ element('p', 'This run lacks the recommended fixes. Apply them to ' +
@@ -558,8 +612,36 @@ function take() {
   byId('command').textContent = [data.command,
     ...own.flatMap((set) => ['--set', shell(set)]), '--seed', state.seed].join(' ');
   byId('lines').replaceChildren(...offer());
-  listItems('findings', findings(state.runs.changed).map(
-    (f) => `${f.severity} ${f.rule}: ${f.title}. ${f.message}`));
+}
+
+// The rules that reject the value of a slider. They were tested with the other sliders at their
+// start, so after further changes the run has the last word on those that it can check.
+function objections(slider, found) {
+  if (dependents().some((set) => pathOf(set) === `config.${slider.key}`)) return [];
+  const step = state.moved.get(slider) ?? startOf(slider);
+  const isAlone = [...state.moved.keys()].every((moved) => moved === slider);
+  return (state.isAdvised ? slider.advisedWarnings : slider.warnings)
+    .filter((warning) => warning.step === step)
+    .flatMap((warning) => isAlone || !warning.isRechecked ? warning
+      : found.filter(({rule}) => rule === warning.rule));
+}
+
+function warn(found) {
+  const sentences = (f) => `${f.rule}: ${f.title}. ${f.message}`;
+  const warnings = new Map();
+  for (const slider of data.sliders) {
+    const list = objections(slider, found);
+    slider.input.parentNode.classList.toggle('warned', list.length > 0);
+    if (list.length) slider.input.setAttribute('aria-describedby', 'warnings');
+    else slider.input.removeAttribute('aria-describedby');
+    for (const f of list) {
+      const names = [...(warnings.get(f.rule)?.names ?? []), slider.name];
+      warnings.set(f.rule, {names, text: `${names.join(', ')}, ${sentences(f)}`});
+    }
+  }
+  listItems('warnings', [...warnings.values()].map(({text}) => text));
+  listItems('findings', found.filter(({rule}) => !warnings.has(rule))
+    .map((f) => `${f.severity} ${sentences(f)}`));
 }
 
 async function seeds(turn) {
@@ -601,6 +683,7 @@ async function seeds(turn) {
             'over the whole job. The first two lines count these runs; the others describe the run ' +
             `shown. Means per run: ${means('today')}.` +
             (changes().length ? ` With the changes: ${means('changed')}.` : '');
+        setProse(byId('seeds'));
   }
   if (turn !== state.turn) return;
   // The run shown can miss a gain that only some seeds have.
@@ -610,8 +693,7 @@ async function seeds(turn) {
     `${hasWrong ? `, and ${wrong(name)} had wrong output` : ''}${causes(name)}`;
   const comparison = ` With the changes, ${bad('changed')}. The mean ` +
     `effective delay is ${delay('today')}; with the changes, ${delay('changed')}.`;
-  byId('verdict').textContent =
-      `With ${faults}, ${bad('today')}.${changes().length ? comparison : ''}`;
+  say('verdict', `With ${faults}, ${bad('today')}.${changes().length ? comparison : ''}`);
 }
 
 // Removes everything that described the previous settings.
@@ -622,7 +704,7 @@ function showNoResult() {
     `Current settings: ${today ? outcome(today.result.job) : 'no result'}`;
   titleChanges('no result');
   say('cause', '');
-  listItems('findings', []);
+  warn([]);
   paint();
 }
 
@@ -634,22 +716,37 @@ function showError(text) {
   if (text !== '') showNoResult();
 }
 
+// While new runs are made, the old results look outdated, and their commands cannot be copied.
+function setBusy(isBusy) {
+  document.body.classList.toggle('busy', isBusy);
+  for (const part of document.querySelectorAll('.result')) part.ariaBusy = isBusy;
+  byId('take-part').inert = isBusy;
+  if (isBusy) titleChanges('simulating\u2026');
+}
+
 async function simulate() {
   const turn = ++state.turn;
   showControls();
   rewind();
   if (!/^\d+$/.test(state.seed) || BigInt(state.seed) > SEED_MAX) {
     state.runs = {};
+    setBusy(false);
     showError(`The random seed must be a whole number from 0 to ${SEED_MAX}.`);
     return;
   }
-  const [today, changed = today] = await Promise.all([ask(setsOf([]), true),
-    changes().length ? askSecond(setsOf(changes()), true) : undefined]);
+  setBusy(true);
+  // A drag passes many values, and only the last is worth a run.
+  await state.pending;
   if (turn !== state.turn) return;
+  state.pending = Promise.all([ask(setsOf([]), true),
+    changes().length ? askSecond(setsOf(changes()), true) : undefined]);
+  const [today, changed = today] = await state.pending;
+  if (turn !== state.turn) return;
+  setBusy(false);
   rewind(); // the user may have stepped through the old runs meanwhile
   const errors = today.errors || changed.errors;
   state.runs = today.errors ? {} : errors ? {today} : {today, changed};
-  for (const run of Object.values(state.runs)) run.bars = stageBars(run);
+  Object.values(state.runs).forEach(prepare);
   state.zoom = state.zoom && state.zoom[1] <= end() ? state.zoom : null;
   showError(errors ? `These settings cannot be simulated: ${errors.join('; ')}` : '');
   if (errors) return;
@@ -657,6 +754,8 @@ async function simulate() {
   numbers();
   verdict();
   take();
+  warn(findings(changed));
+  showFailure(today);
   document.body.dataset.turn = turn;
   document.body.dataset.first = document.body.dataset.first || performance.now();
   seeds(turn);
@@ -687,10 +786,24 @@ function showSlider(slider, following)
     input.parentNode.classList.toggle('moved', Boolean(followed) || step !== slider.current);
 }
 
+// Only a run shows when the scenario's own fault comes, because it can wait for an event.
+function showFailure(run) {
+  const moment = byId('crash'), faultless = run?.result.job.faultless_makespan_ns;
+  const at = run?.result.failovers[0]?.at_ns ?? run?.strikes[0]?.[1];
+  const share = state.crash === null && faultless > 0 && at >= 0
+    ? Math.round(100 * at / faultless) : null;
+  const text = state.crash !== null ? `at ${state.crash}% of the job`
+    : `as in the scenario${share === null ? '' : ` (${share}%)`}`;
+  moment.value = state.crash ?? share ?? moment.value;
+  moment.setAttribute('aria-valuetext', text);
+  moment.parentNode.querySelector('output').textContent = text;
+  byId('failure').value = state.crash === null ? '' : state.failure;
+}
+
 function showControls() {
     const following = new Map(dependents().map((set) => [pathOf(set), valueOf(set)]));
-    byId('advised').checked = isAdvice();
-    byId('advised').indeterminate = state.isAdvised && !isAdvice();
+    byId('advised').checked = state.isAdvised;
+    showFailure();
     for (const slider of data.sliders)
         showSlider(slider, following);
     const list =
@@ -699,18 +812,18 @@ function showControls() {
         list.length ? `These options follow, so that they fit together: ${list.join(', ')}.` : '');
 }
 
-function control(label, make) {
+function control(label, make, id = `control-${byId('settings').childElementCount}`) {
   const box = document.createElement('div');
   const input = make(), output = document.createElement('output'), name = document.createElement('label');
   box.className = 'setting';
-  input.id = 'control-' + byId('settings').childElementCount;
+  input.id = id;
   // After Back, a browser would restore the old value while the run starts from the defaults.
   input.autocomplete = 'off';
   name.htmlFor = input.id;
   name.textContent = label;
   box.append(output, name, input);
   byId('settings').append(box);
-  return [input, output];
+  return input;
 }
 function range(from, to, value) {
   const input = document.createElement('input');
@@ -723,46 +836,35 @@ function controls() {
   listItems('reasons', data.reasons);
   byId('advised').onchange = () => {
     state.isAdvised = byId('advised').checked;
-    state.moved.clear();
     simulate();
   };
   for (const slider of data.sliders) {
-      const [input] = control(slider.name, () => range(0, slider.steps.length - 1, slider.current));
+      const input = control(slider.name, () => range(0, slider.steps.length - 1, slider.current));
       slider.input = input;
       input.dataset.key = input.labels[0].title = slider.key;
       input.oninput = () => {
-          move(slider, Number(input.value));
+          state.moved.set(slider, Number(input.value));
           simulate();
       };
   }
-  const [moment, said] = control('Failure time', () => range(0, 100, 50));
-  moment.id = 'crash';
-  moment.parentNode.querySelector('label').htmlFor = 'crash';
-  const showFailure = () => {
-      said.textContent =
-          state.crash === null ? 'as in the scenario' : `at ${state.crash}% of the job`;
-      moment.setAttribute('aria-valuetext', said.textContent);
-      kind.value = state.crash === null ? '' : state.failure;
-  };
+  const moment = control('Failure time', () => range(0, 100, 50), 'crash');
   moment.oninput = () => {
-    state.crash = Number(moment.value);
-    showFailure();
+    state.crash = state.ownCrash = Number(moment.value);
     simulate();
   };
-  const [kind] = control('Failure type', () => {
+  const kind = control('Failure type', () => {
     const select = document.createElement('select');
     select.add(new Option(data.calm ? 'No failure' : 'As in the scenario', ''));
     data.failures.forEach(({label, name}) => select.add(new Option(label, name)));
     return select;
-  });
+  }, 'failure');
   kind.onchange = () => {
     state.failure = kind.value || data.failure;
-    state.crash = kind.value ? Number(moment.value) : null;
-    showFailure();
+    // A fault that is there from the start, such as a slow node, is no useful time for a failure.
+    state.crash = kind.value ? state.ownCrash ?? (Number(moment.value) || 50) : null;
     simulate();
   };
-  showFailure();
-  const [seed] = control('Random seed', () => Object.assign(document.createElement('input'),
+  const seed = control('Random seed', () => Object.assign(document.createElement('input'),
     {type: 'text', inputMode: 'numeric', value: data.seed}));
   seed.onchange = () => {
     state.seed = seed.value.trim().replace(/^0+(?=\d)/, '');
@@ -771,8 +873,6 @@ function controls() {
   byId('reset').onclick = () => {
     Object.assign(state, initialState());
     seed.value = data.seed;
-    moment.value = 50;
-    showFailure();
     simulate();
   };
 }

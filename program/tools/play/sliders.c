@@ -134,10 +134,11 @@ void play_find_sliders(const struct advice *advice, struct play_page *page)
         {KEY_FLUSH_INTERVAL, 100 * NS_PER_MS, longest_ns, "Flush interval"},
         {KEY_BUFFER_SIZE, BUFFER_BYTES_MIN, BUFFER_BYTES_MAX, "Buffer size"},
         {KEY_WORKER_WAIT, NS_PER_S, longest_ns, "Recovery timeout"},
-        {KEY_HEARTBEAT_TIMEOUT, hazard_value(&current, KEY_HEARTBEAT_INTERVAL).number + 1,
-         longest_ns, "Heartbeat timeout"},
+        // As in a sweep, each of these three timeouts must fit those before it.
         {ha == MODEL_HA_KUBERNETES ? KEY_LEASE : NULL,
          hazard_value(&current, KEY_LEASE_RETRY).number + 1, longest_ns, "Lease duration"},
+        {KEY_HEARTBEAT_TIMEOUT, hazard_value(&current, KEY_HEARTBEAT_INTERVAL).number + 1,
+         longest_ns, "Heartbeat timeout"},
         {ha == MODEL_HA_ZOOKEEPER ? KEY_SESSION_TIMEOUT : NULL, 5 * NS_PER_S, longest_ns,
          "Session timeout"},
         {hazard_restart_delay_key(&planned), NS_PER_S,

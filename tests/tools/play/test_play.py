@@ -62,8 +62,9 @@ CLIPPED = '''return [...document.querySelectorAll("html, pre, .scroll")]
     .filter((box) => box.scrollWidth > box.clientWidth).map((box) => box.textContent)'''
 SHOWN = 'document.getElementById("numbers").dataset.fingerprints'
 LEASE = 'high-availability.kubernetes.leader-election.lease-duration'
-RECOVERY_KEYS = [PAUSE, 'job-event.store.write-buffer.flush-interval',
-                 'execution.batch.job-recovery.previous-worker.recovery.timeout']
+FLUSH = 'job-event.store.write-buffer.flush-interval'
+SESSION = 'high-availability.zookeeper.client.session-timeout'
+RECOVERY_KEYS = [PAUSE, FLUSH, 'execution.batch.job-recovery.previous-worker.recovery.timeout']
 PLACES = '''return [...document.querySelectorAll("input, select, .controls button")]
     .map((control) => Math.round(control.getBoundingClientRect().top + scrollY))'''
 # Every position of the sliders and of the list, as the control's id and its value.
@@ -130,7 +131,7 @@ class Play(unittest.TestCase):
                                 capture_output=True, cwd=self.source).stdout
         self.page('defaults', *job[1:])
         page = self.browser.run('return document.getElementById("take-part").innerText')
-        option = re.compile(r'^ *([a-z][\w-]*\.[\w.-]+: .*|# recoup: .*)', re.MULTILINE)
+        option = re.compile(r'^ {0,4}([a-z][\w-]*\.[\w.-]+: .*|# recoup: .*)', re.MULTILINE)
         self.assertGreater(len(option.findall(screen)), 3)
         self.assertEqual(option.findall(page), option.findall(screen))
 
@@ -275,7 +276,14 @@ class Play(unittest.TestCase):
                          f', {runs["outcomes"]["failed"]} of 40 .*With the changes, 0 of 40')
         self.move('heartbeat.timeout', '2 min')
         self.assertEqual(self.sliders()[LEASE][0], '145 s (follows)')
-        self.assertNotIn('K8S-RACE', self.text('findings'))
+        self.assertNotIn('K8S-RACE', self.text('findings') + self.text('warnings'))
+        # The user's value stays even if it is the one at which the slider started.
+        self.move(LEASE, '75 s')
+        self.assertEqual([self.sliders()[key][0] for key in (LEASE, 'heartbeat.timeout')],
+                         ['75 s (recommended)', '2 min'])
+        self.assertIn('K8S-RACE', self.text('findings') + self.text('warnings'))
+        self.assertEqual(self.code()[0].count('--vary'), 2)
+        self.change('document.getElementById("reset").click()')
         self.move(LEASE, '1 min')
         self.assertEqual(self.sliders()['heartbeat.timeout'][0], '35 s (follows)')
         self.assertIn('renew-deadline: 35 s', self.text('dependents'))
@@ -388,14 +396,16 @@ class Play(unittest.TestCase):
                  'label.textContent.includes("Snapshot")).control; slider.value = slider.max;'
                  'slider.dispatchEvent(new Event("input"))')
         toggle = 'document.getElementById("advised").click()'
+        reset = 'document.getElementById("reset").click()'
         self.page('../docs/examples/daily')
         advised, options = self.sliders(), self.code()
         value = re.fullmatch(r'(\d+ s) \(recommended\)', advised[PAUSE][0])[1]
         self.assertIn(f'{PAUSE}: {value}', options)
         for width in 390, 1280:
             self.browser.resize(width, 800)
-            for script, is_advice in ((slide, False), (toggle, True), (toggle, False),
-                                      (slide, False), (toggle, True)):
+            for script, is_advice in ((slide, False), (reset, True), (toggle, False),
+                                      (toggle, True), (toggle, False), (slide, False),
+                                      (toggle, False), (reset, True)):
                 self.change(script)
                 self.assert_controls_match_the_run()
                 self.assertEqual(self.sliders() == advised, is_advice)
@@ -408,9 +418,128 @@ class Play(unittest.TestCase):
                          rf'^recoup sweep .*daily.yaml --vary .config.{PAUSE}=\d+ (min|h).$')
         subprocess.run([self.recoup, *shlex.split(command)[1:], '--dry-run'], check=True,
                        capture_output=True, cwd=self.source)
-        self.change(toggle)
-        self.move('job-event.store.write-buffer.flush-interval', '10 s')
+        self.change(reset)
+        self.move(FLUSH, '10 s')
         self.assertIn(f"--vary 'config.{PAUSE}={value}'", self.code()[0])
+
+    def test_a_value_of_the_user_stays(self):
+        self.page('../docs/examples/daily', '--no-tune')
+        own = {SESSION: '5 s', 'heartbeat.timeout': '2 min', FLUSH: '10 s'}
+        self.move(SESSION, '10 min')
+        self.assertIn('(follows)', self.sliders()['heartbeat.timeout'][0])
+        for key, value in own.items():
+            self.move(key, value)
+        for _ in range(3):
+            self.assertEqual({key: self.sliders()[key][0] for key in own}, own)
+            self.assert_controls_match_the_run()
+            self.change('document.getElementById("advised").click()')
+        self.set_control('crash', 30)
+        for kind in '', 'killed':
+            self.set_control('failure', kind)
+        self.assertIn('at: 30%', self.text('command'))
+
+    def warned(self):
+        return self.browser.run('return [...document.querySelectorAll(".warned input")]'
+                                '.map((slider) => slider.dataset.key)')
+
+    def test_every_value_that_lint_rejects_has_a_warning(self):
+        # The page's simulator does not get the heap, so only `play` itself can check its rule.
+        heap = '--set=config.jobmanager.memory.heap.size=300m'
+        self.page('../docs/examples/daily', '--no-tune', heap)
+        self.change('document.getElementById("advised").click()')
+
+        def lint():
+            words = shlex.split(self.text('command'))[2:-2]
+            screen = subprocess.run([self.recoup, 'lint', *words], check=False, text=True,
+                                    capture_output=True, cwd=self.source).stderr
+            return set(re.findall(r'(?:error|warning|note) ([A-Z][A-Z0-9-]+):', screen))
+
+        usual, seen = lint(), set()
+        for key, values in ((PAUSE, ('0 s', '500 ms', '1 s')), (FLUSH, ('2 s', '10 min', '1 s')),
+                            (RECOVERY_KEYS[2], ('1 s', '30 s'))):
+            for value in values:
+                self.move(key, value)
+                rules = lint() - usual
+                self.assertEqual(set(re.findall(r'([A-Z][A-Z0-9-]+):', self.text('warnings'))),
+                                 rules, (key, value))
+                self.assertEqual(self.warned(), [key] if rules else [])
+                seen |= rules
+        self.assertEqual(seen, {'ZERO-PAUSE', 'HEAP', 'FLUSH-LONG', 'WAIT-SHORT'})
+        self.move(SESSION, '5 s')
+        self.assertIn('Session timeout, TIMEOUTS', self.text('warnings'))
+
+    def test_a_hung_run_is_legible_and_wins_nothing(self):
+        self.page('../docs/examples/daily', '--no-tune')
+        self.browser.resize(1280, 800)
+        self.move(FLUSH, '10 min')
+        self.set_control('crash', 30)
+        self.assertIn('hangs', self.text('changed-title'))
+        labels = self.browser.run(LABELS)
+        self.assertIn('hangs \u2192', labels)
+        self.assertEqual({x.split()[1] for x in labels if re.fullmatch(r'\d+ \w+', x)}, {'min'})
+        self.assertEqual(self.browser.run('return document.querySelectorAll(".better").length'), 0)
+        self.assertIn('does not end', self.text('numbers'))
+        self.assertIn('duration without faults', self.text('delays'))
+        self.browser.run('document.getElementById("back").click()')
+        self.assertRegex(self.text('moment'), r'^\d+ min.* hangs until the simulation ends')
+        self.move(FLUSH, '1 s')
+        self.assertEqual(self.text('delays'), '')
+
+    def test_an_outdated_result_looks_outdated(self):
+        self.page('defaults', '--no-tune')
+        looks = '''return [document.getElementById("outcome").textContent.includes("simulating"),
+            document.getElementById("take-part").inert,
+            document.getElementById("numbers").closest(".busy .result") !== null]'''
+        self.assertEqual(self.browser.run('''const slider = document.getElementById("crash");
+            for (slider.value = 0; slider.value < 90; slider.value++)
+                slider.dispatchEvent(new Event("input"));''' + looks), [True] * 3)
+        self.browser.wait('document.getElementById("command").textContent.includes("89%")')
+        self.assertEqual(self.browser.run(looks), [False] * 3)
+
+    def test_the_focus_is_not_under_the_bar_of_a_phone(self):
+        self.page('defaults', '--no-tune')
+        self.browser.resize(390, 400)
+        self.browser.run('''const seed = document.querySelector("input[inputmode]");
+                            seed.focus();
+                            seed.scrollIntoView({block: "center"})''')
+        for _ in range(len(self.sliders()) + 2):
+            self.browser.call('/actions', {'actions': [{'type': 'key', 'id': 'keys', 'actions': [
+                {'type': kind, 'value': key} for kind in ('keyDown', 'keyUp')
+                for key in '\ue008\ue004']}]})  # Shift+Tab
+            control, bar = self.browser.run(
+                'return [document.activeElement.parentNode, document.getElementById("outcome")]'
+                '.map((box) => box.getBoundingClientRect().toJSON())')
+            self.assertGreaterEqual(control['top'], bar['bottom'] - 1)
+
+    def test_the_fault_of_the_scenario_has_its_time_and_no_internal_name(self):
+        job = self.write_job('kafka', '')
+        self.page(job, '--no-tune')
+        self.assertEqual(self.browser.run('return document.getElementById("crash").value'), '60')
+        self.page(job, '--no-tune', '--set', 'execution.batch.job-recovery.enabled=true', '--set',
+                  'faults=[{at: 20%, freeze: storage, for: 2 min}, {at: 60%, kill: jobmanager}]')
+        said = self.browser.run('''return Array.from({length: 12}, () => {
+            document.getElementById("next").click();
+            return document.getElementById("moment").textContent; }).join(" ")''')
+        self.assertRegex(said, 'a storage freeze.* waits .*a JobManager crash')
+        self.assertNotIn('fault-', said)
+
+    def test_text_for_a_terminal_is_set_as_prose(self):
+        self.page('../docs/examples/daily', '--no-tune')
+        self.assertNotIn('`', self.browser.run('return document.body.innerText'))
+        self.assertRegex(self.browser.run('return document.querySelector("#verdict").innerHTML'),
+                         r'<span class="whole">[\d.]+ (slot-hours|min)</span>')
+
+    def test_speculative_copies_are_drawn(self):
+        count = '''const canvas = document.getElementById("today");
+            const colour = getComputedStyle(document.querySelector(".swatch.copy")).backgroundColor;
+            const {data} = canvas.getContext("2d").getImageData(0, 0, canvas.width, 200);
+            return data.filter((_, i) => i % 4 === 0 &&
+                `rgb(${data.slice(i, i + 3).join(", ")})` === colour).length'''
+        self.browser.resize(1280, 800)
+        for enabled in True, False:
+            self.page('../docs/examples/slow-node', '--no-tune', '--set',
+                      f'config.execution.batch.speculative.enabled={str(enabled).lower()}')
+            self.assertEqual(self.browser.run(count) > 100, enabled)
 
     def test_a_seed_is_exact_or_an_error(self):
         enter = ('const seed = document.querySelector("input[inputmode]"); seed.value = "%s";'
@@ -430,7 +559,7 @@ class Play(unittest.TestCase):
 
     def test_a_suppressed_rule_is_not_reported_against_the_advice(self):
         self.page('../tests/records/cases/first-use/nightly', '--no-tune')
-        self.assertNotIn('STORE-HANG', self.text('findings') + self.text('verdict'))
+        self.assertNotIn('STORE-HANG', ''.join(map(self.text, ('findings', 'warnings', 'verdict'))))
         self.assertIn('executor.parallelism-max: "1"', self.text('lines'))
         self.browser.wait('document.getElementById("verdict").textContent.includes("of 40")')
         means = re.findall(r'effective delay (\d[^,]*),', self.text('seeds'))
@@ -491,7 +620,7 @@ class Play(unittest.TestCase):
             self.browser.run('''document.getElementById("today").dispatchEvent(
                                 new KeyboardEvent("keydown", {key: "ArrowRight"}))''')
             said.append(self.browser.run('return document.getElementById("moment").textContent'))
-        self.assertRegex(said[0], 'is injected.* detects the loss')
+        self.assertRegex(said[0], 'is injected: a JobManager crash.* detects the loss')
         self.assertRegex(self.text('verdict'), r'loses [\d.]+ slot-hours')
         self.assertEqual(len(set(said)), 3, said)
 
