@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The CPU time of each command, on the examples and on two sizes of job, with and without a sink.
+"""The CPU time of each command, on the examples and on two sizes of job.
+
+Each job runs as it is, with a FileSink, and with speculative execution.
 
     commands.py PROGRAM [PREVIOUS] [--subtasks 700 7000] [--only COMMAND]...
 
@@ -23,7 +25,8 @@ profile: flink-1.20
 cluster: {{workers: {workers}, slots: 4}}
 storage: hdfs
 faults: [{{at: 70%, kill: jobmanager}}]
-config: {{high-availability.type: zookeeper, execution.batch.job-recovery.enabled: true}}
+config: {{high-availability.type: zookeeper,
+         execution.batch.job-recovery.enabled: true{more}}}
 job:
   fixed-parallelism: true
   stages:
@@ -34,6 +37,8 @@ job:
     - {{name: last, parallelism: {write}, duration: 250 ms{sink},
        inputs: [{{from: write, exchange: pointwise}}]}}
 '''
+VARIANTS = {'': ('', ''), ', FileSink': (', sink: filesystem', ''),
+            ', speculation': ('', ', execution.batch.speculative.enabled: true')}
 ACCEPTED = '# recoup: allow SINK-TWICE until 2099-01-01, bless needs it\n'
 # Later commands read what earlier ones have stored.
 COMMANDS = {
@@ -54,15 +59,16 @@ COMMANDS = {
     'bless': 'bless accepted.yaml --runs 200 --why First. -j 1',
     'check': 'check accepted.yaml -j 1'}
 CALLS = {'python run': "run('job.yaml')",
+         'python run --runs': "run('job.yaml', runs=200, failure='crash', j=1)",
          'python advise': "advise('job.yaml', j=1)",
          'python sweep': "sweep('job.yaml', 'python.db', jobs=1)"}
 EXAMPLES = ('import revenue.json.gz --splits 48', 'postmortem crash', 'explore orders.yaml -j 1',
             'advise daily.yaml -j 1', 'sweep daily.yaml -j 1', 'sweep orders-grid.yaml -j 1')
 
 
-def describe_job(subtasks: int, sink: str) -> str:
+def describe_job(subtasks: int, sink: str, more: str = '') -> str:
     return JOB.format(workers=subtasks // 35, scan=subtasks // 7, write=subtasks * 3 // 7,
-                      splits=subtasks * 2, sink=sink)
+                      splits=subtasks * 2, sink=sink, more=more)
 
 
 def measure_cpu_s(command: list[str], folder: pathlib.Path, program: str) -> float:
@@ -120,8 +126,8 @@ def main() -> None:
     names = arguments.only or [*COMMANDS, *CALLS]
     columns = {}
     for subtasks in arguments.subtasks:
-        for title, sink in ('', ''), (', FileSink', ', sink: filesystem'):
-            text = describe_job(subtasks, sink)
+        for title, (sink, more) in VARIANTS.items():
+            text = describe_job(subtasks, sink, more)
             columns[f'{subtasks:,} subtasks{title}'] = measure_job(text, programs, names)
     print('| Command |', ' | '.join(columns), '|')
     print('|---|' + '--:|' * len(columns))

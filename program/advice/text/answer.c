@@ -57,7 +57,11 @@ static void describe_today(const struct advice *advice, const char *subject, str
                                        : " mostly",
                      often == 0 || is_fleet ? "" : "s");
     advice_describe_types(advice, often != 0 ? often : ever, text);
-    util_text_add(text, often != 0 && often != notably ? ", and sometimes after other failures." : ".");
+    if (often != 0 && often != notably) {
+        util_text_add(text, ", and sometimes ");
+        advice_describe_types(advice, notably & ~often, text);
+    }
+    util_text_char(text, '.');
 }
 
 static void describe_decision(const struct advice *advice, const char *subject,

@@ -103,12 +103,26 @@ static int64_t value_at(const struct trial *trial, uint32_t step, const char *ke
     return hazard_value(&(struct hazard_check){.context = &trial->contexts[step]}, key).number;
 }
 
-// Two rules also judge a change, which no single configuration shows. A sweep avoids such values.
-static void test_change(const struct trial *trial, uint32_t step, struct util_json *json)
+static bool is_shortened_by_fix(const struct play_page *page, const struct play_slider *slider)
+{
+    const struct hazard_finding *tuning = hazard_report_find(page->plan, hazard_find("TUNING"));
+
+    for (uint32_t i = 0; tuning != NULL && i < tuning->fix.n_options; i++) {
+        if (hazard_option_is(&tuning->fix.options[i], slider->key)) {
+            return false;
+        }
+    }
+    return slider->current > slider->advised;
+}
+
+// Three rules also judge a change, which no single configuration shows. A sweep avoids such values.
+static void test_change(const struct play_page *page, const struct trial *trial, uint32_t step,
+                        struct util_json *json)
 {
     const struct play_slider *slider = trial->slider;
     const struct hazard_context *context = &trial->contexts[step];
     const struct hazard *timeouts = hazard_find("TIMEOUTS"), *heap = hazard_find("HEAP");
+    const struct hazard *hang = hazard_find("FIRST-SECOND");
     const int64_t pause_ns = value_at(trial, step, KEY_MIN_PAUSE);
     const int64_t advised_ns = value_at(trial, slider->advised, KEY_MIN_PAUSE);
     struct util_text message = {0};
@@ -118,6 +132,11 @@ static void test_change(const struct trial *trial, uint32_t step, struct util_js
         util_text_format(&message, "%s tolerates shorter pauses of a process than %s.",
                          slider->steps[step].text, slider->steps[slider->advised].text);
         put_warning(json, step, timeouts, timeouts->severity, util_text_string(&message), false);
+    } else if (step > slider->advised && strcmp(slider->key, KEY_FLUSH_INTERVAL) == 0 &&
+               is_shortened_by_fix(page, slider) && !hazard_is_suppressed(context, hang)) {
+        util_text_format(&message, "An interval over %s makes that hang more likely.",
+                         slider->steps[slider->advised].text);
+        put_warning(json, step, hang, HAZARD_NOTE, util_text_string(&message), false);
     } else if (pause_ns < advised_ns && hazard_heap_fits(context, pause_ns) &&
                hazard_recovers(&(struct hazard_check){.context = context}) &&
                !hazard_is_suppressed(context, heap) &&
@@ -144,7 +163,7 @@ static void put_warnings(const struct play_page *page, const struct play_slider 
     }
     for (uint32_t s = 0; s < slider->n_steps; s++) {
         if (s != slider->current) {
-            test_change(trial, s, json);
+            test_change(page, trial, s, json);
         }
     }
     util_json_end_array(json);

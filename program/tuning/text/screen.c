@@ -377,6 +377,9 @@ static void add_result(const struct selection *selection, struct document *docum
                                                       "complete database as --db.");
     } else if (run_judgement_verdict(result) == UTIL_FAIL) {
         util_text_format(&text, "Fail: %s.", run_judgement_first(result, RUN_REASON));
+        util_text_add(&text, selection->advice.screen.n_blocks > 0
+                                 ? " That is the verdict of CI on the advised options."
+                                 : "");
         describe_coverage(selection, &text);
     } else if (run_judgement_verdict(result) == UTIL_CANNOT_TELL) {
         util_text_format(&text, "Cannot tell: %s.", run_judgement_first(result, RUN_DOUBT));
