@@ -8,6 +8,7 @@
 #include "advice/text/text.h"
 #include "advice/text/words.h"
 #include "experiment/run/cut_off.h"
+#include "experiment/run/diagnosis.h"
 #include "hazards/check.h"
 #include "hazards/print.h"
 #include "util/shown.h"
@@ -176,7 +177,10 @@ static void describe_cause(const struct run_outcomes *outcomes, bool is_wrong,
             most = outcomes->causes.runs[root];
         }
     }
-    if (found != NULL) {
+    if (!is_wrong && outcomes->causes.runs[MODEL_ROOT_WORKER_RESTART] > most) {
+        util_text_format(text, ": %s (%s)", run_root_title(MODEL_ROOT_WORKER_RESTART),
+                         model_root_cause_name(MODEL_ROOT_WORKER_RESTART));
+    } else if (found != NULL) {
         util_text_format(text, ": %s (%s)", found->title, found->name);
     }
 }

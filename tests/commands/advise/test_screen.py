@@ -135,7 +135,8 @@ class Decide(Case):
             '{at: 60%, kill: jobmanager}',
             '{at: 20 s, kill: taskmanager, target: 0}, {at: 100 s, kill: taskmanager, target: 1}'))
         screen = self.screen(*ADVISE)
-        self.assertRegex(unwrapped(screen), r'^job fails .* whatever the options\. Keep the')
+        self.assertRegex(unwrapped(screen), r'^job fails .* whatever the options: lost TaskManagers '
+                                            r'are never replaced \(cluster.restart\)\. Keep the')
         self.user.run('bless', 'job.yaml', '--runs=40', '--why', 'First.')
         self.user.run('check', 'job.yaml', codes=(1,))
         self.append('job.yaml', re.search(r'(?m)^expect: .*\n', screen)[0])
