@@ -61,6 +61,7 @@ struct model_worker {
     int64_t seen_ns;        // when it first tried to register with the leader it knows of
     uint64_t refused_by;    // leader that refused it while it hung, and that it asks later
     int64_t reported_ns;    // its last answer to the question for its partitions; -1: none
+    uint32_t reported_to;   // the incarnation that got that answer
     int64_t disconnected_ns;
     int64_t expired_ns;    // when it last dropped all after its full retention time; -1: never
     uint64_t held_bytes;   // of its partitions

@@ -180,7 +180,7 @@ void worker_report(struct model_world *w, uint32_t worker, uint64_t life)
     // A recovery that has failed or found nothing has forgotten an early report, and asks again.
     bool is_forgotten = w->config->engine.takes_early_reports &&
                         (w->master.failed || (w->master.running && w->master.todo.nothing_there));
-    if (self->reported_ns == w->now_ns && !is_forgotten) {
+    if (self->reported_ns == w->now_ns && self->reported_to == self->leader && !is_forgotten) {
         return;  // the same answer at the same instant: messages take no time in this world
     }
     shuffle_before_report(w);
@@ -196,6 +196,7 @@ void worker_report(struct model_world *w, uint32_t worker, uint64_t life)
         unrestored_report_arrives(w, &event);
         w->incidents.release = late_release(w, self);
         self->reported_ns = w->now_ns;
+        self->reported_to = self->leader;
         invariants_worker_report(w, worker, w->workers.report, event.worker_report.n_partitions);
         master_step(w, &event);
         w->incidents.release = (struct model_diagnosis){0};

@@ -32,6 +32,11 @@ class CombinedFaults(unittest.TestCase):
     def test_paused_worker_registers_with_the_present_leader(self):
         self.assertEqual(self.violations("paused-worker-misses-third-master"), set())
 
+    def test_a_report_to_one_master_does_not_replace_that_to_its_successor(self):
+        result = self.result("two-masters-at-one-instant")
+        self.assertEqual(result["findings"], [])
+        self.assertNotIn("worker-late", result["lost_work_by_cause"])
+
     def test_other_uses_of_the_library(self):
         for name in ("consumed-partition-reported-late", "early-report-before-failed-recovery",
                      "no-memory-for-reset", "late-report-after-global-failure",
