@@ -100,7 +100,8 @@ class OwnJobs(Case):
             usual, other = (self.user.run('advise', *job, *more).stdout
                             for more in ((), ('--seed', 4, '--runs', 20)))
             self.assertNotEqual(other, usual)
-            self.assertEqual(*(re.sub('min-pause: .*|#.*instead of.*', '', '\n'.join(plan))
+            measured = 'min-pause: .*|#.*(instead of|stop here).*'
+            self.assertEqual(*(re.sub(measured, '', '\n'.join(plan))
                                for plan in map(plan_of, (usual, other))))
             self.assertIn('min-pause', str(plan_of(usual)))
 

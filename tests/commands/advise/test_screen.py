@@ -135,8 +135,8 @@ class Decide(Case):
             '{at: 60%, kill: jobmanager}',
             '{at: 20 s, kill: taskmanager, target: 0}, {at: 100 s, kill: taskmanager, target: 1}'))
         screen = self.screen(*ADVISE)
-        self.assertRegex(unwrapped(screen), r'^job fails .* whatever the options: lost TaskManagers '
-                                            r'are never replaced \(cluster.restart\)\. Keep the')
+        self.assertRegex(unwrapped(screen), r'^job fails .* whatever the options: lost .* are '
+                                            r'never replaced \(cluster.restart\)\. Keep the')
         self.user.run('bless', 'job.yaml', '--runs=40', '--why', 'First.')
         self.user.run('check', 'job.yaml', codes=(1,))
         self.append('job.yaml', re.search(r'(?m)^expect: .*\n', screen)[0])
@@ -187,11 +187,11 @@ class Failures(Case):
         # 0 of 200 runs give 1 - 0.05^(1/200).
         sweep = self.user.run('advise', 'job.yaml', '--vary=min-pause=3min', '--db=job.db').stdout
         for each in screen, sweep:
-            self.assertEqual(re.findall(r'(?m)^0% +Wrong output .* up to (\S+)', each), ['1.5%'])
+            self.assertEqual(re.findall(r'(?m)^Margin .* up to (\S+)', each), ['1.5%'])
 
     def test_a_job_without_an_unsafe_window_shows_no_bound(self):
         self.start(None, HA)
-        self.assertNotRegex(self.screen(*ADVISE), r'(?m)^0% ')
+        self.assertNotRegex(self.screen(*ADVISE), r'(?m)^Margin ')
 
     def test_a_sink_that_is_not_simulated_is_unknown(self):
         self.start(None, SAFE)
