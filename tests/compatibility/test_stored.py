@@ -271,6 +271,7 @@ class Stored(unittest.TestCase):
         for command in ('recommend', '--verbose'), ('report', '-o', '-'):
             text = self.expect(0, *command, 'tuned.db', words=['All fixes, no job recovery'])
             self.assertTrue(stored['lines'])
+            self.assertNotRegex(text, r'run:\n(?!  recoup)')
             self.assertEqual([line for line in stored['lines'] if line['text'] in text], [])
 
     def test_a_new_decision_needs_no_count_of_seeds(self):

@@ -275,6 +275,12 @@ class Features(OutputCase):
         self.advise('--write')
         self.assertNotIn('SPECULATION-HANG', self.findings())
 
+    def test_speculation_can_hang_an_uneven_job_without_job_recovery(self):
+        uneven = JOB.replace('duration: 5 min', 'duration: {uniform: {from: 1 min, to: 9 min}}')
+        for job, applies in (uneven, True), (JOB, False):
+            self.given('', {SPECULATION: 'true', **OFF}, job)
+            self.assertEqual('SPECULATION-HANG' in self.findings(), applies)
+
     def test_the_writers_of_iceberg_are_not_its_committer(self):
         committer = '    - {name: commit, parallelism: 1, duration: 1 min, inputs: [{from: write}]}'
         for job, crash, outcome in (

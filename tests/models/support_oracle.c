@@ -204,8 +204,8 @@ static void random_storage(struct model_test *t, struct dice *dice)
     struct model_storage *s = &t->config.storage;
     bool object_store;
 
-    s->kind = (enum model_storage_kind)roll(dice, MODEL_STORAGE_KINDS);
-    object_store = s->kind == MODEL_STORAGE_S3 || s->kind == MODEL_STORAGE_GCS;
+    use_storage(&t->config, (enum model_storage_kind)roll(dice, MODEL_STORAGE_KINDS));
+    object_store = s->traits.is_object_store;
     s->durable_at = object_store ? RECOUP_DURABLE_AT_CLOSE : RECOUP_DURABLE_AT_FLUSH;
     if (!object_store && s->kind != MODEL_STORAGE_IDEAL && roll(dice, 2) != 0)
         s->durable_at = RECOUP_DURABLE_AT_SYNC;

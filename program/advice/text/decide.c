@@ -14,6 +14,7 @@
 
 #define COMMAND_COLUMNS 76u // between its indentation and a backslash
 #define KEPT_FAILURES_REASON "a failure is better than duplicates"
+#define KEPT_LOSSES_REASON "lost work is better than duplicates"
 
 void advice_describe_command(const struct advice *advice, enum advice_row_id id,
                              struct util_text *text)
@@ -117,6 +118,8 @@ static bool needs_comment(const struct advice *advice, const struct hazard_findi
 
 void advice_describe_comments(const struct advice *advice, struct util_text *text)
 {
+    const char *reason = advice_trades_failures(advice) ? KEPT_FAILURES_REASON : KEPT_LOSSES_REASON;
+
     for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
         const struct hazard *rule = advice->risks.findings[i].hazard;
         char comment[HAZARD_TEXT_SIZE];
@@ -125,7 +128,7 @@ void advice_describe_comments(const struct advice *advice, struct util_text *tex
             hazard_report_find(&advice->risks, rule) == &advice->risks.findings[i] &&
             hazard_allowance_text(&advice->job.context, rule,
                                   rule == hazard_find("SINK-TWICE") ? "today's duplicates stay"
-                                                                    : KEPT_FAILURES_REASON,
+                                                                    : reason,
                                   comment)) {
             util_text_format(text, "%s\n", comment);
         }
@@ -227,14 +230,21 @@ static void describe_offer(const struct advice *advice, enum advice_row_id id,
     }
 }
 
-// Returns a comment with which the user has chosen to let the job fail, or NULL.
+// Whether the user has chosen against duplicates with this comment.
+static bool declines_duplicates(const struct config_allowance *comment)
+{
+    return strcmp(comment->reason, KEPT_FAILURES_REASON) == 0 ||
+           strcmp(comment->reason, KEPT_LOSSES_REASON) == 0;
+}
+
+// Returns such a comment, or NULL.
 static const struct config_allowance *find_kept_failure(const struct advice *advice)
 {
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         const struct config_allowance *comment =
             hazard_find_suppression(&advice->job.context, hazard_at(i));
 
-        if (comment != NULL && strcmp(comment->reason, KEPT_FAILURES_REASON) == 0) {
+        if (comment != NULL && declines_duplicates(comment)) {
             return comment;
         }
     }
@@ -248,7 +258,7 @@ void advice_add_offers(const struct advice *advice, struct document *document)
     if (!advice_has_runs(advice)) {
         return;
     }
-    if (advice->prefers_held_back) {
+    if (advice->prefers_held_back && !declines_duplicates(advice->holding_comment)) {
         util_text_add(&lead, "Job recovery would be better.");
         describe_offer(advice, ADVICE_HELD_BACK, &lead);
         util_text_add(&lead, " Delete the comment that allows RECOVERY-OFF at ");
@@ -271,10 +281,10 @@ void advice_add_offers(const struct advice *advice, struct document *document)
 
     // Those comments would hold back the fixes that accepting duplicates is for.
     if (kept != NULL) {
-        util_text_add(
-            &lead,
-            "To accept duplicate rows instead, delete the comments that say \"" KEPT_FAILURES_REASON
-            "\" in ");
+        util_text_format(&lead,
+                         "To accept duplicate rows instead, delete the comments that say "
+                         "\"%s\" in ",
+                         kept->reason);
         util_shown(&lead, kept->path);
         util_text_add(&lead, ", and run:");
     } else {

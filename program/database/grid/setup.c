@@ -171,7 +171,8 @@ static bool list_triggers(const char *lines, const char *process, struct util_te
     for (const char *at = lines; stored_next(&at, FAULTS, &line);) {
         char fault[MODEL_NAME_MAX + 16];
         char value[MODEL_NAME_MAX + 32];
-        if (!strikes(&line, process)) {
+        // A slowdown lasts, and destroys no work at its beginning.
+        if (!strikes(&line, process) || util_starts_with(key_of(&line), ".slow ")) {
             continue;
         }
         (void)snprintf(fault, sizeof(fault), "%.*s", (int)(key_of(&line) - line.path) + 1,

@@ -78,12 +78,17 @@ static const struct hazard precommit_compact = {
 
 // --- SPECULATION-HANG ----------------------------------------------------------------------------
 
+// Any new JobMaster can lose the timer. Without a recovery, only uneven subtasks look slow.
 static bool speculation_hang_applies(struct hazard_check *check)
 {
+    const struct hazard_job *job = &check->context->job;
+
     hazard_describe(check, SCENARIO_SPECULATION_KEY,
-                    "With speculative execution, a recovered job can block its nodes "
+                    "With speculative execution, a new JobManager can block the job's nodes "
                     "indefinitely.");
-    return hazard_value_is(check, SCENARIO_SPECULATION_KEY, "true") && hazard_recovers(check) &&
+    return hazard_value_is(check, SCENARIO_SPECULATION_KEY, "true") &&
+           (hazard_recovers(check) || (job->is_known && !hazard_job_has(job, JOB_EQUAL_DURATIONS) &&
+                                       hazard_ha(check) != MODEL_HA_NONE)) &&
            hazard_value(check, SCENARIO_BLOCK_DURATION_KEY).number != 0;
 }
 
@@ -98,12 +103,14 @@ static const struct hazard speculation_hang = {
     .impact = HAZARD_FAILED_JOB,
     .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_WARNING,
-    .title = "with speculative execution, a recovered job can hang",
-    .benefit = "Keeps a recovered job from blocking its nodes indefinitely.",
+    .title = "with speculative execution, a job can hang after a failover",
+    .benefit = "Keeps a new JobManager from blocking the job's nodes indefinitely.",
     .description = "Recovered subtasks count as having taken no time, so healthy subtasks of their "
                    "stage look slow, and their nodes are blocked. If the JobMaster takes longer to "
                    "start than slow-task-detector.check-interval (1 s), the timer that ends these "
-                   "blocks is lost. The job then rejects the slots of those nodes.",
+                   "blocks is lost. The job then rejects the slots of those nodes. Without job "
+                   "recovery, that needs subtasks that are really slow on every node, or a source "
+                   "whose first subtasks pull all splits. That case was only simulated.",
     .evidence = "Flink 1.20.5 and 2.3.0, with two nodes and a slow start of the JobMaster: 6 of 6 "
                 "jobs never finished. With the fix, 7 of 7 finished, and without job recovery, 3 "
                 "of 3. The rows of 22 other recoveries with speculative execution were right.",

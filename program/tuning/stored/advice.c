@@ -7,6 +7,7 @@
 #include "database/query.h"
 #include "util/allocate.h"
 #include "util/json.h"
+#include "util/names.h"
 #include "util/table.h"
 
 #define ANSWER_SQL                                                                                 \
@@ -70,6 +71,17 @@ static bool is_measurement(enum document_kind kind, const char *label)
            (kind == DOCUMENT_TEXT && strcmp(label, "Why") == 0);
 }
 
+// A note can end by introducing a command, which is left out like the options.
+static void drop_introduction(struct util_text *text)
+{
+    if (!util_ends_with(util_text_string(text), ":")) {
+        return;
+    }
+    while (text->size > 0 && !util_starts_with(text->data + text->size - 1, ". ")) {
+        text->size--;
+    }
+}
+
 // Returns whether the row is a valid block.
 static bool read_block(struct document *screen, sqlite3_stmt *row, bool has_options)
 {
@@ -96,6 +108,9 @@ static bool read_block(struct document *screen, sqlite3_stmt *row, bool has_opti
     }
     add_plain(&plain_label, label, "");
     add_plain(&text, database_column_text(row, 4), "\n" DOCUMENT_CELL DOCUMENT_UNIT);
+    if (!has_options && kind == DOCUMENT_NOTE) {
+        drop_introduction(&text);
+    }
     document_add(screen, kind, (enum document_length)from, util_text_string(&plain_label), &text);
     document_limit(screen, index, (enum document_length)to);
     util_text_release(&plain_label);

@@ -108,6 +108,19 @@ class Consent(Advising):
                                  r'+\d\d% / 0% / \d\d%\n')
         self.assertIn('A rerun repeats the rows', unwrapped(screen))
 
+    def test_a_comment_names_what_the_choice_trades(self):
+        self.start(sink='kafka')
+        self.assertIn('a failure is better than duplicates', self.text())
+        self.start(SAFE | {RECOVERY: 'false', 'restart-strategy.type': 'exponential-delay'},
+                   profile='flink-2.3')
+        self.user.write('job.yaml', self.user.read('job.yaml') + (
+            '    - {name: commit, parallelism: 6, duration: 250 ms, sink: filesystem, '
+            'inputs: [{from: write, exchange: pointwise}]}\n'))
+        screen = self.text()
+        self.assertRegex(screen, 'allow RECOVERY-OFF .*, lost work is better than duplicates')
+        self.follow_ci(screen)
+        self.assertNotIn('Job recovery would be better', self.text())
+
     def test_without_options_no_choice_is_recommended(self):
         self.start({'pekko.ask.timeout': '40 s'}, sink='kafka')
         advice = self.user.json(*ADVISE)

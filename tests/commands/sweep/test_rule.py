@@ -51,6 +51,14 @@ class OneMoment(Case):
         self.sweep_faults('{at: {uniform: {from: 10%, to: 90%}}, kill: jobmanager}')
         self.check_is_general()
 
+    def test_a_slow_taskmanager_has_no_moment(self):
+        self.user.write('job.yaml', f'{JOB}faults: [{{at: 0 s, slow: taskmanager, factor: 5}}]\n')
+        self.user.run('sweep', 'job.yaml', '--failure=scenario', '--db=study.db',
+                      '--vary=config.execution.batch.speculative.enabled=false,true')
+        result = self.user.json('recommend', 'study.db')
+        self.assertIsNone(result['moment'])
+        self.assertIsNotNone(result['recommended'])
+
     def test_a_trigger(self):
         self.check_is_limited(
             self.sweep_faults('{when: {stage: write, finished: 30%}, kill: jobmanager}'))
