@@ -186,6 +186,7 @@ static void build_constant(const struct drawn *d, struct model_test *t)
     c->master.backoff = false;
     c->jar_bytes = 0;
     make_constant(&c->engine.snapshot_time);
+    c->estimates.jobmaster_start = constant(0);
     // Each of these can start librecoup's back-off.
     c->engine.queue_bytes = 0;
     c->engine.record_bytes = 0;
@@ -472,6 +473,9 @@ static void scale_config(struct model_test *t)
                               &c->timeouts.worker_registration_timeout_ns,
                               &c->timeouts.slot_timeout_ns,
                               &c->timeouts.ask_timeout_ns,
+                              &c->speculation.block_ns,
+                              &c->speculation.check_interval_ns,
+                              &c->speculation.lower_bound_ns,
                               &c->timeouts.request_backoff_initial_ns,
                               &c->timeouts.request_backoff_max_ns,
                               &c->cluster.refused_ns,
@@ -588,6 +592,8 @@ static void check_idle_worker(const struct drawn *d, struct failure *f)
     build_constant(d, &more);
     few.config.cluster.slots = more.config.cluster.slots = 200;
     more.config.cluster.workers++;
+    // A speculative attempt prefers another worker than that of the slow one.
+    few.config.speculation.enabled = more.config.speculation.enabled = false;
     // The trigger `during` counts librecoup's steps, and an idle worker's report is one.
     for (uint32_t i = 0; i < few.config.n_faults; i++)
         if (few.faults[i].process == MODEL_PROCESS_WORKER || few.faults[i].node_workers > 0 ||
