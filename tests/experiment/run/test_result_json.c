@@ -90,12 +90,10 @@ static void every_key_of_the_contract_is_there(void **state)
                 "expectations assumed incomplete not_modelled");
     assert_keys(result, "fingerprint_layers", "F1 F2 F3 F4 F5 F6");
     assert_keys(result, "job",
-                "state outcome cause "
-                "makespan_ns faultless_makespan_ns delay_ns effective_delay_ns "
-                "tasks attempts tasks_rerun "
-                "tasks_duplicated splits_missing leftover_writers wrong_output "
-                "failovers outage_ns finished_forgotten busy_ns useful_ns lost_work_ns "
-                "orphaned_ns");
+                "state outcome cause makespan_ns faultless_makespan_ns delay_ns tasks attempts "
+                "tasks_rerun failovers outage_ns finished_forgotten busy_ns useful_ns lost_work_ns "
+                "orphaned_ns tasks_duplicated splits_missing wrong_output leftover_writers "
+                "effective_delay_ns");
     assert_keys(result, "lost_work_by_cause", "running-at-crash not-recorded not-snapshotted");
     assert_keys(result, "lost_work_by_cause.not-recorded", "ns attempts");
     assert_keys(result, "failovers.0",
@@ -104,7 +102,7 @@ static void every_key_of_the_contract_is_there(void **state)
     assert_keys(result, "failovers.0.phases",
                 "detect elect start replay wait_workers reconcile redeploy");
     assert_keys(result, "io",
-                "event_store replay requests server_requests cost_nanousd overflows backlog_loss");
+                "event_store replay requests cost_nanousd server_requests overflows backlog_loss");
     assert_keys(result, "io.event_store",
                 "events bytes appends flushes syncs files snapshots snapshot_bytes lag_ns");
     assert_keys(result, "io.replay", "bytes reads");
