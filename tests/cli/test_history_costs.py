@@ -179,7 +179,8 @@ class Means(Case):
 
 class Tuning(Case):
     def measure(self):
-        runs = self.json('run', 'job.yaml', '--runs', RUNS, *PLAIN, codes=(0, 1))['runs']
+        # Half of a sparse history can leave its period in doubt, which changes no run.
+        runs = self.json('run', 'job.yaml', '--runs', RUNS, *PLAIN, codes=(0, 1, 4))['runs']
         return (sum(run['outcome'] != 'finished' for run in runs),
                 sum(run['metrics']['job_wrong_output'] > 0 for run in runs),
                 {run['seed']: run['metrics']['effective_delay_ns'] / 1e9 for run in runs
@@ -235,7 +236,7 @@ class Tuning(Case):
         self.record('losses.csv', [0, *range(DAY_S, DAY_S + 3 * HOUR_S, 240), 2 * DAY_S])
         self.describe(LOSSES)
         self.assertGreater(self.measure()[0], 0)
-        self.assertIn(f'{key}: 100', self.output('sweep', 'job.yaml', '--vary', f'{key}=30,100',
+        self.assertIn(f'{key}: 100', self.output('advise', 'job.yaml', '--vary', f'{key}=30,100',
                                                  '--db', 'limit.db'))
         self.output('advise', 'job.yaml', '--write')
         self.assertEqual(self.measure()[0], 0)

@@ -340,6 +340,7 @@ class Idle(Case):
         self.job(CRASH)
         said = self.recoup('advise', 'job.yaml', '--no-tune', '--set', 'profile=hardened')
         self.assertIn('hardened', said)
+        said = self.recoup('advise', 'job.yaml', '--no-tune', '--verbose')
         self.assertIn('JobManager fault', said)
 
     def test_an_axis_that_replaces_a_flag_is_reported(self):

@@ -126,7 +126,8 @@ class Readers(Case):
     def test_the_default_is_named_where_it_decides(self):
         sentence = 'Subtasks read their inputs until they end (reading).'
         self.assertIn('Assumed ' + sentence, self.screen(READERS, *LOSS))
-        self.assertIn(sentence, self.screen(READERS, '--no-tune', '--runs', 2, command='advise'))
+        self.assertIn(sentence, self.screen(READERS, '--no-tune', '--runs', 2, '--verbose',
+                                            command='advise'))
         self.assertNotIn('reading', self.screen(READERS, *CRASH))
         self.assertNotIn('reading', self.screen(READERS, *LOSS, '--set',
                                                 'job.stages.load.reading=1h'))

@@ -16,7 +16,8 @@ import shutil
 import subprocess
 import sys
 
-FUNCTION = re.compile(r'^(?!typedef)[a-z][\w \*]*?\*?(recoup_\w+)\(', re.MULTILINE)
+FUNCTION = re.compile(r'^(?!typedef)(?:RECOUP_NODISCARD )?[a-z][\w \*]*?\*?(recoup_\w+)\(',
+                      re.MULTILINE)
 
 
 class Failure(Exception):

@@ -535,16 +535,18 @@ static bool disables_recovery(const struct check_paired *paired)
                (check_paired_cost(crash, SCENARIO_MEASURE_BYTES)->baseline_mean > 0 ||
                 check_paired_cost(crash, SCENARIO_MEASURE_REQUESTS)->baseline_mean > 0);
     }
-    // A job that always fails for another reason recovers nothing either.
-    bool is_shown = paired->sample->scenario->config.ha.kind == MODEL_HA_NONE;
+    uint32_t n_finished = 0;
 
     for (uint32_t i = 0; i < paired->n_pairs; i++) {
         if (check_sample_value(&crash->after[i], SCENARIO_MEASURE_RECOVERED) > 0) {
             return false;
         }
-        is_shown |= run_has_finished(&crash->after[i]);
+        n_finished += run_has_finished(&crash->after[i]);
     }
-    return is_shown && check_paired_cost(crash, SCENARIO_MEASURE_RECOVERED)->clear;
+    // A job that mostly fails for another reason recovers nothing either.
+    return (paired->sample->scenario->config.ha.kind == MODEL_HA_NONE ||
+            2 * n_finished > paired->n_pairs) &&
+           check_paired_cost(crash, SCENARIO_MEASURE_RECOVERED)->clear;
 }
 
 // Measure by measure, because a rating depends on those of earlier measures.

@@ -162,7 +162,7 @@ static void put_warnings(const struct play_page *page, const struct play_slider 
         test_rule(trial, hazard_at(i), json);
     }
     for (uint32_t s = 0; s < slider->n_steps; s++) {
-        if (s != slider->current) {
+        if (is_advised || s != slider->current) {
             test_change(page, trial, s, json);
         }
     }

@@ -98,7 +98,8 @@ class OwnFaults(Case):
 class Curve(Case):
     def test_a_pause_gets_its_curve_with_job_recovery_that_is_not_advised(self):
         self.user.write('flink.yaml', 'parallelism.default: 4\n')
-        self.user.write('job.yaml', JOB.replace('name: write,', 'name: write, sink: kafka,'))
+        self.user.write('job.yaml', JOB.replace('name: write,', 'name: write, sink: kafka,')
+                        + 'storage: hdfs\n')
         self.advise('job.yaml', '--vary=min-pause=5s', '--runs=4')
         self.assertFalse({RECOVERY, PAUSE} & pasted(self.result()).keys())
         short, long = self.query("SELECT * FROM v_setting WHERE fixes = 'applied'"

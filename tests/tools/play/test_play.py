@@ -444,10 +444,11 @@ class Play(unittest.TestCase):
 
     def test_a_flush_interval_that_undoes_a_fix_has_a_warning(self):
         self.page('../docs/examples/orders', '--no-tune', '--set=job.stages.0.duration=5s',
-                  '--set=job.stages.1.duration=5s', '--set=job.stages.2.duration=5s')
+                  '--set=job.stages.1.duration=5s', '--set=job.stages.2.duration=5s',
+                  '--set=config.execution.batch.job-recovery.enabled=false')
         self.change('document.getElementById("advised").click()')
         self.assertNotIn('FIRST-SECOND', self.text('warnings'))
-        self.move(FLUSH, '2 s')
+        self.move(FLUSH, '1 s')
         self.assertIn('FIRST-SECOND', self.text('warnings'))
 
     def test_every_value_that_lint_rejects_has_a_warning(self):
