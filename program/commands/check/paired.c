@@ -535,17 +535,18 @@ static bool disables_recovery(const struct check_paired *paired)
                (check_paired_cost(crash, SCENARIO_MEASURE_BYTES)->baseline_mean > 0 ||
                 check_paired_cost(crash, SCENARIO_MEASURE_REQUESTS)->baseline_mean > 0);
     }
-    uint32_t n_finished = 0;
+    uint32_t n_ended = 0; // runs that finished only in the baseline
 
     for (uint32_t i = 0; i < paired->n_pairs; i++) {
         if (check_sample_value(&crash->after[i], SCENARIO_MEASURE_RECOVERED) > 0) {
             return false;
         }
-        n_finished += run_has_finished(&crash->after[i]);
+        n_ended += crash->before[i].values[SCENARIO_MEASURE_OUTCOME] == MODEL_OUTCOME_FINISHED &&
+                   !run_has_finished(&crash->after[i]);
     }
-    // A job that mostly fails for another reason recovers nothing either.
+    // A job that now mostly fails recovers nothing either, and those failures are the regression.
     return (paired->sample->scenario->config.ha.kind == MODEL_HA_NONE ||
-            2 * n_finished > paired->n_pairs) &&
+            2 * n_ended <= paired->n_pairs) &&
            check_paired_cost(crash, SCENARIO_MEASURE_RECOVERED)->clear;
 }
 

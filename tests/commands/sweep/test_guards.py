@@ -45,6 +45,16 @@ class Guards(Case):
         self.assertIn('regression: ', screen)
         self.assertNotIn('disables job recovery', screen)
 
+    def test_check_names_a_disabled_recovery_although_most_crashes_already_fail(self):
+        loss = '{when: {stage: write, finished: 80%}, kill: taskmanager}'
+        self.user.write('job.yaml', f'{JOB}faults: [{loss}]\nexpect: {{allow: [failed, hung]}}\n')
+        options = FIXED.replace('restart-strategy', '# ')
+        self.user.write('flink.yaml', options)
+        self.user.run('bless', 'job.yaml', '--runs=40', '--why=First')
+        self.user.write('flink.yaml', options + 'recoup.worker.recovery-enabled: false\n')
+        screen = self.user.run('check', 'job.yaml', codes=(1,)).stdout
+        self.assertIn('disables job recovery', screen)
+
     def test_strict_lint_fails_if_every_condition_of_a_sweep_fails(self):
         self.user.write('flink.yaml', FIXED.replace('taskmanager.registration.timeout: 1 d\n', ''))
         for workers in '[2, 4]', '[3, 4]':
