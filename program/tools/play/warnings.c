@@ -14,6 +14,7 @@ enum { SOUND = HAZARD_NOTE + 1 }; // as a severity: the rule does not apply
 
 struct trial {
     const struct play_slider *slider;
+    bool is_advised; // the plans have the recommended fixes
     struct hazard_report plans[PLAY_STEPS_MAX];
     struct hazard_context contexts[PLAY_STEPS_MAX]; // of each step, with its plan
     struct hazard_finding findings[PLAY_STEPS_MAX]; // of the rule that is being tested
@@ -39,17 +40,17 @@ static void set_dependents(struct trial *trial, uint32_t step, const struct haza
     }
 }
 
-static void prepare(struct trial *trial, const struct play_page *page, bool is_advised)
+static void prepare(struct trial *trial, const struct play_page *page)
 {
     for (uint32_t s = 0; s < trial->slider->n_steps; s++) {
         const struct play_step *step = &trial->slider->steps[s];
 
         trial->contexts[s] = *page->context;
         trial->contexts[s].applied = &trial->plans[s];
-        for (uint32_t i = 0; is_advised && i < page->plan->n_findings; i++) {
+        for (uint32_t i = 0; trial->is_advised && i < page->plan->n_findings; i++) {
             hazard_report_add(&trial->plans[s], &page->plan->findings[i]);
         }
-        set_dependents(trial, s, is_advised ? &step->advised_dependents : &step->dependents);
+        set_dependents(trial, s, trial->is_advised ? &step->advised_dependents : &step->dependents);
         set_option(trial, s, trial->slider->key, step->text);
     }
 }
@@ -133,7 +134,8 @@ static void test_change(const struct play_page *page, const struct trial *trial,
                          slider->steps[step].text, slider->steps[slider->advised].text);
         put_warning(json, step, timeouts, timeouts->severity, util_text_string(&message), false);
     } else if (step > slider->advised && strcmp(slider->key, KEY_FLUSH_INTERVAL) == 0 &&
-               is_shortened_by_fix(page, slider) && !hazard_is_suppressed(context, hang)) {
+               trial->is_advised && is_shortened_by_fix(page, slider) &&
+               !hazard_is_suppressed(context, hang)) {
         util_text_format(&message, "An interval over %s makes that hang more likely.",
                          slider->steps[slider->advised].text);
         put_warning(json, step, hang, HAZARD_NOTE, util_text_string(&message), false);
@@ -156,7 +158,8 @@ static void put_warnings(const struct play_page *page, const struct play_slider 
     struct trial *trial = util_calloc(1, sizeof(*trial));
 
     trial->slider = slider;
-    prepare(trial, page, is_advised);
+    trial->is_advised = is_advised;
+    prepare(trial, page);
     util_json_put_array(json, is_advised ? "advisedWarnings" : "warnings");
     for (uint32_t i = 0, count = hazard_count(); i < count; i++) {
         test_rule(trial, hazard_at(i), json);

@@ -446,7 +446,10 @@ class Play(unittest.TestCase):
         self.page('../docs/examples/orders', '--no-tune', '--set=job.stages.0.duration=5s',
                   '--set=job.stages.1.duration=5s', '--set=job.stages.2.duration=5s',
                   '--set=config.execution.batch.job-recovery.enabled=false')
+        self.move(FLUSH, '500 ms')  # without the fix, that only shortens the interval
+        self.assertNotIn('FIRST-SECOND', self.text('warnings'))
         self.change('document.getElementById("advised").click()')
+        self.move(FLUSH, '100 ms')
         self.assertNotIn('FIRST-SECOND', self.text('warnings'))
         self.move(FLUSH, '1 s')
         self.assertIn('FIRST-SECOND', self.text('warnings'))
