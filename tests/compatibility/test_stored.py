@@ -271,8 +271,13 @@ class Stored(unittest.TestCase):
         for command in ('recommend', '--verbose'), ('report', '-o', '-'):
             text = self.expect(0, *command, 'tuned.db', words=['All fixes, no job recovery'])
             self.assertTrue(stored['lines'])
-            self.assertNotRegex(text, r'run:\n(?!  recoup)')
             self.assertEqual([line for line in stored['lines'] if line['text'] in text], [])
+
+    def test_a_stored_advice_introduces_no_command_that_it_lacks(self):
+        for database in sorted(self.work.glob('*.db')):
+            done = subprocess.run([self.recoup, 'recommend', '--verbose', database],
+                                  capture_output=True, text=True, check=False)
+            self.assertNotRegex(done.stdout, r'run:\n(?!  recoup)', database.name)
 
     def test_a_new_decision_needs_no_count_of_seeds(self):
         self.expect(0, 'run', 'tiny.yaml', '--set', 'name=new', '--set', 'cluster.slots=7', '--db',
