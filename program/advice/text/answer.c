@@ -280,7 +280,7 @@ static void describe_wrong_output(const struct advice *advice, struct util_text 
     describe_cause(&advice->effects[worst].recommended.outcomes, true, text);
     util_text_char(text, '.');
     if (find_silenced(advice) != 0) {
-        util_text_add(text, " That includes runs which fail today, so it will go unnoticed.");
+        util_text_add(text, " Some of these runs fail visibly today, but would go unnoticed.");
     }
 }
 

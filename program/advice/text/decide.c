@@ -238,7 +238,7 @@ static bool declines_duplicates(const struct config_allowance *comment)
 }
 
 // Returns such a comment, or NULL.
-static const struct config_allowance *find_kept_failure(const struct advice *advice)
+static const struct config_allowance *find_declining_comment(const struct advice *advice)
 {
     for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
         const struct config_allowance *comment =
@@ -277,7 +277,7 @@ void advice_add_offers(const struct advice *advice, struct document *document)
         advice_is_wrong_anyway(advice)) {
         return;
     }
-    const struct config_allowance *kept = find_kept_failure(advice);
+    const struct config_allowance *kept = find_declining_comment(advice);
 
     // Those comments would hold back the fixes that accepting duplicates is for.
     if (kept != NULL) {

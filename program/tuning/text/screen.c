@@ -377,8 +377,8 @@ static void add_result(const struct selection *selection, struct document *docum
                                                       "complete database as --db.");
     } else if (run_judgement_verdict(result) == UTIL_FAIL) {
         util_text_format(&text, "Fail: %s.", run_judgement_first(result, RUN_REASON));
-        util_text_add(&text, selection->advice.screen.n_blocks > 0
-                                 ? " That is the verdict of CI on the advised options."
+        util_text_add(&text, selection_has_advice(selection)
+                                 ? " CI fails until you fix that, or accept it in a file."
                                  : "");
         describe_coverage(selection, &text);
     } else if (run_judgement_verdict(result) == UTIL_CANNOT_TELL) {

@@ -112,7 +112,7 @@ class Screens(Case):
         self.assertRegex(swept, r'\nResult +Fail: wrong output')
         screen = self.advise('clicks.yaml', '--runs=40')
         self.assertRegex(screen, r'\nResult +Fail: wrong output')
-        self.assertIn('That is the verdict of CI', ' '.join(screen.split()))
+        self.assertIn('CI fails until you fix that', ' '.join(screen.split()))
         # Each rule follows its description.
         self.assertRegex(headline(screen), r'repeat rows[a-zA-Z ,]+ \(SINK-TWICE\)')
         self.assertNotRegex(headline(screen), r'(?<![(\w-])[A-Z]{2,}-[A-Z]+')
