@@ -446,13 +446,13 @@ class Play(unittest.TestCase):
         self.page('../docs/examples/orders', '--no-tune', '--set=job.stages.0.duration=5s',
                   '--set=job.stages.1.duration=5s', '--set=job.stages.2.duration=5s',
                   '--set=config.execution.batch.job-recovery.enabled=false')
-        self.move(FLUSH, '500 ms')  # without the fix, that only shortens the interval
         self.assertNotIn('FIRST-SECOND', self.text('warnings'))
+        for value in '1 s', '500 ms':
+            self.move(FLUSH, value)
+            self.assertIn('FIRST-SECOND', self.text('warnings'))
+        # Without the fixes, that value only shortens the job's own interval.
         self.change('document.getElementById("advised").click()')
-        self.move(FLUSH, '100 ms')
         self.assertNotIn('FIRST-SECOND', self.text('warnings'))
-        self.move(FLUSH, '1 s')
-        self.assertIn('FIRST-SECOND', self.text('warnings'))
 
     def test_every_value_that_lint_rejects_has_a_warning(self):
         # The page's simulator does not get the heap, so only `play` itself can check its rule.
