@@ -81,7 +81,7 @@ struct invariant_worker {
     uint32_t excused_by;         // audit: the last master that knew not to wait for it
     uint32_t report_lost_to;     // the last master that missed a report, 0: none
     const char *report_lost_by;  // the known issue that lost it
-    uint32_t asked_registration; // the last of its registrations in which it was asked, 0: none
+    uint32_t asked_registration; // the registration in which it owes a report, 0: none
 };
 
 struct invariant_stage_start { // the last record of it; zeroed: there is none

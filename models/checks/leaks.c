@@ -118,10 +118,9 @@ static enum verdict judge(struct model_world *w, struct consumers *by_stage, uin
     const struct invariant_shadow *shadow = invariant_shadow_of(w, attempt);
     uint32_t master = w->master.incarnation;
     bool is_held = invariant_held(w, a->gid) == attempt;
+    bool is_asked = worker->asked_registration == w->workers.list[a->worker].registrations;
 
     if (is_unreported(w, a)) {
-        bool is_asked = worker->asked_registration == w->workers.list[a->worker].registrations;
-
         *hazard = worker->report_lost_to == master ? worker->report_lost_by
                   : is_asked                       ? NULL
                                                    : "H31";
@@ -129,6 +128,9 @@ static enum verdict judge(struct model_world *w, struct consumers *by_stage, uin
     }
     if (shadow->reported == master && shadow->tracked != master) {
         // A JobManager that finds no log forgets the early reports too, and must ask again.
+        if (is_asked && worker->report_lost_to != master) {
+            return NO_LEAK;
+        }
         bool is_forgotten =
             !w->invariants.reference->has_record && !invariants_hazard_active(w, "H33");
 

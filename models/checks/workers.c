@@ -98,6 +98,7 @@ void invariants_worker_report(struct model_world *w, uint32_t worker,
     }
     SIM_ASSERT(worker < w->config->cluster.workers);
     SIM_ASSERT(n == 0 || partitions != NULL);
+    w->invariants.own->workers[worker].asked_registration = 0;
     if (recoup_phase(w->master.job) > RECOUP_PHASE_WAITING) {
         w->invariants.own->late_report_event = w->events;
         w->invariants.own->late_reporter = worker;

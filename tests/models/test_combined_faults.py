@@ -37,6 +37,12 @@ class CombinedFaults(unittest.TestCase):
         self.assertEqual(result["findings"], [])
         self.assertNotIn("worker-late", result["lost_work_by_cause"])
 
+    def test_a_frozen_worker_that_was_asked_again_is_no_leak(self):
+        self.assertEqual(self.violations("frozen-worker-owes-second-report"), set())
+        result = self.result("frozen-worker-owes-second-report", "--set",
+                             "recoup.recovery.late-worker=ignore")
+        self.assertIn("W4", [finding["invariant"] for finding in result["findings"]])
+
     def test_other_uses_of_the_library(self):
         for name in ("consumed-partition-reported-late", "early-report-before-failed-recovery",
                      "no-memory-for-reset", "late-report-after-global-failure",
