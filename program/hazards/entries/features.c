@@ -110,10 +110,12 @@ static const struct hazard speculation_hang = {
                    "start than slow-task-detector.check-interval (1 s), the timer that ends these "
                    "blocks is lost. The job then rejects the slots of those nodes. Without job "
                    "recovery, that needs subtasks that are really slow on every node, or a source "
-                   "whose first subtasks pull all splits. That case was only simulated.",
+                   "whose first subtasks pull all splits. The latter was only simulated.",
     .evidence = "Flink 1.20.5 and 2.3.0, with two nodes and a slow start of the JobMaster: 6 of 6 "
                 "jobs never finished. With the fix, 7 of 7 finished, and without job recovery, 3 "
-                "of 3. The rows of 22 other recoveries with speculative execution were right.",
+                "of 3. With uneven subtasks and no job recovery, Flink 2.4.0 hung in 3 of 3 runs, "
+                "and finished 3 of 3 with the fix. The rows of 22 other recoveries with "
+                "speculative execution were right.",
     .remedy = "Set " SCENARIO_BLOCK_DURATION_KEY " to 0 s on the JobManager.",
     .cost = "Slow nodes are no longer avoided.",
     .caveat = "The fix does not prevent the useless copies of subtasks that look slow after a "
