@@ -48,7 +48,10 @@ if(CMAKE_SCRIPT_MODE_FILE)
 
 const char *database_source_digest(void)
 {
-    return "@digest@";
+    // The linker would share the end of a literal with other strings, and a test patches this one.
+    static const char digest[] = "@digest@";
+
+    return digest;
 }
 ]])
     return()

@@ -54,7 +54,7 @@ class Digest(Case):
     def compute(self):
         subprocess.run([os.environ.get('CMAKE', 'cmake'), f'-DSOURCE={self.folder}', '-DOUT=d.c',
                         '-P', ROOT / 'cmake/RecoupDigest.cmake'], cwd=self.folder, check=True)
-        return re.search(r'return "(\w+)"', (self.folder / 'd.c').read_text())[1]
+        return re.search(r'= "(\w+)"', (self.folder / 'd.c').read_text())[1]
 
     def test_only_the_simulated_sources_count(self):
         for name in ('recovery', 'sim', 'models', 'program'):
