@@ -90,8 +90,13 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_ROOT, "history-period", SCENARIO_SPECIAL, "a map of from and to", 0, 0, NULL,
      0, NONE, NONE,
      "The time that all lists of the history cover: `{from: 2026-11-01, to: 2026-11-30}`. A date "
-     "alone is a whole day in UTC. Rows and scheduled starts outside it are skipped. The default "
-     "is the span of the rows.",
+     "alone is a whole day in UTC. Scheduled starts outside it are skipped. The default is the "
+     "span of the rows.",
+     NULL},
+    {SCENARIO_SECTION_ROOT, "history-rows", SCENARIO_CHOICE, "all|within-period", 0, 0, NULL, 0,
+     NONE, NONE,
+     "The rows that the history uses. all, the default: a row outside `history-period` makes the "
+     "verdict \"cannot tell\". within-period: such rows are skipped.",
      NULL},
     {SCENARIO_SECTION_ROOT, "history-sampling", SCENARIO_CHOICE, SCENARIO_SAMPLINGS, 0, 0, NULL, 0,
      DRAFT(sampling), NONE,
@@ -746,7 +751,7 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_FAULT, "for", SCENARIO_LAW, NULL, 0, 0, "30 s", 0, MODEL(fault, length), NONE,
      "The duration of fail, freeze, slow or a ZooKeeper restart. With partition: how long the "
      "JobManager runs after losing leadership. A distribution is sampled at each injection. "
-     "Without this key, a slow TaskManager stays slow.",
+     "Without this key, a slow TaskManager stays slow, which a failure history does not allow.",
      NULL},
     {SCENARIO_SECTION_FAULT, "heals-after", SCENARIO_DURATION, NULL, 0, TIME_MAX, NULL, 0,
      MODEL(fault, lasts_ns), NONE,

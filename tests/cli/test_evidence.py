@@ -209,7 +209,43 @@ class Periods(Case):
         share = self.hit_share('--set', 'history-period={from: 2026-12-01, to: 2026-12-30}',
                                runs=200, codes=(1,))
         self.assertAlmostEqual(share / alone, 1.01, delta=0.02)
-        self.assertIn('only 1 of these 6 rows is within history-period', self.errors)
+        self.assertIn("5 of the 6 rows of 'crash' are outside history-period", self.errors)
+
+    def test_rows_outside_the_period_are_no_pass(self):
+        more = ('history-start: random\nhistory-period: {from: 2026-11-01, to: 2026-11-30}\n'
+                f'faults: [{SPOT}]\n')
+        november = dates('2026-11-02T14:10:00', 5, days=6)
+        self.record(november)
+        self.describe(more)
+        self.bless('--runs', 40)
+        self.assert_all_exit(0, '')
+        share = self.hit_share()
+        for rows in (['2026-10-31T23:59:59'], dates('2026-12-01T00:00:00', 3, days=1)):
+            self.record(november + rows)
+            self.describe(more + 'history-rows: all\n')
+            self.many(codes=(4,))
+            self.describe(more)
+            self.assert_all_exit(4, f"{len(rows)} of the {5 + len(rows)} rows of 'spot'")
+            self.describe(more + 'history-rows: within-period\n')
+            self.assert_all_exit(0, '')
+            self.assertEqual(self.hit_share(), share)
+            self.assertNotIn('history-period', self.errors)
+
+    def test_a_bad_selection_of_rows_is_rejected(self):
+        self.record(dates('2026-11-02T14:10:00', 5, days=6))
+        for rows, message in (('within-period', 'needs a period'), ('some', 'must be all or'),
+                              ('[all]', 'must be all or')):
+            self.describe(f'history-start: random\nhistory-rows: {rows}\nfaults: [{SPOT}]\n')
+            self.output('run', 'job.yaml', codes=(2,))
+            self.assertRegex(self.errors, rf'^job.yaml:\d+:\d+: history-rows {message}')
+
+    def test_a_recorded_slowdown_needs_a_length(self):
+        self.record(dates('2026-11-02T14:10:00', 5, days=6))
+        slow = SPOT.replace('kill: taskmanager', 'slow: taskmanager, factor: 3')
+        self.describe(f'history-start: random\nfaults: [{slow}]\n')
+        self.output('run', 'job.yaml', codes=(2,))
+        self.assertRegex(self.errors, r"^job.yaml:\d+:\d+: .*needs a length; add 'for'")
+        self.assertLess(self.hit_share('--set', 'faults.0.for=1h'), 0.01)
 
     def test_one_afternoon_does_not_repeat_forever(self):
         self.record(['2026-11-17 14:10:00', '2026-11-17 14:45:00', '2026-11-17 16:05:00'])

@@ -421,6 +421,17 @@ static void limit_node_workers(const struct fault_binding *b)
     b->fault->node_workers = workers;
 }
 
+// Slowdowns that never end would add up from all rows before the job's start.
+static void require_length(const struct fault_binding *b)
+{
+    if (b->fault->is_recorded && b->fault->kind == MODEL_FAULT_SLOW &&
+        b->fault->process == MODEL_PROCESS_WORKER && field(b, "for") == NULL) {
+        scenario_error(b->loader, field(b, "slow")->key_place,
+                       "a slow TaskManager in a failure history needs a length; add 'for', such as "
+                       "'for: 1 h' or 'for: {trace: FILE, column: NAME}'");
+    }
+}
+
 static void check_combination(const struct fault_binding *b)
 {
     bool on = field(b, "on") != NULL && !b->fault->selects_op;
@@ -439,6 +450,7 @@ static void check_combination(const struct fault_binding *b)
         scenario_error(b->loader, field(b, "slow")->key_place,
                        "slow needs a factor, such as 'factor: 10'");
     }
+    require_length(b);
     refuse(b, "grace", field(b, "terminate") != NULL || field(b, "drain") != NULL,
            "it requires 'terminate' or 'drain'");
     refuse(b, "heals-after", field(b, "partition") != NULL, "it requires 'partition'");

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The key `history-period`: the time that the lists of a failure history cover. Without it, the
-// rows must show that time themselves.
+// rows must show that time themselves. `history-rows` selects the part of a longer export.
 #include <inttypes.h>
+#include <string.h>
 
 #include "loader/loader.h"
 #include "loader/times.h"
@@ -12,6 +13,8 @@
 #include "util/units.h"
 
 #define KEY "history-period"
+#define ROWS_KEY "history-rows"
+#define WITHIN "within-period"
 #define FORM KEY ": {from: DATE, to: DATE}"
 // Failures at a constant rate leave so many mean gaps free with a probability of under 1%.
 #define QUIET_GAPS_MAX 5
@@ -43,6 +46,31 @@ static bool bind_end(struct scenario_loader *loader, const struct scenario_node 
     return true;
 }
 
+static bool selects_rows(const struct scenario_loader *loader)
+{
+    const struct scenario_node *node = scenario_node_find(loader->root, ROWS_KEY);
+
+    return node != NULL && node->kind == SCENARIO_NODE_SCALAR && strcmp(node->text, WITHIN) == 0;
+}
+
+// The key changes only the verdict, so stored runs stay valid when it is added.
+static void bind_rows(struct scenario_loader *loader, bool has_period)
+{
+    const struct scenario_node *node = scenario_node_find(loader->root, ROWS_KEY);
+
+    if (node == NULL) {
+        return;
+    }
+    if (node->kind != SCENARIO_NODE_SCALAR ||
+        (!selects_rows(loader) && strcmp(node->text, "all") != 0)) {
+        scenario_error(loader, node->place, ROWS_KEY " must be all or " WITHIN);
+    } else if (selects_rows(loader) && !has_period) {
+        scenario_error(loader, node->place, ROWS_KEY " needs a period; add '" FORM "'");
+    } else {
+        scenario_record_unkeyed(loader, ROWS_KEY, node->text, node);
+    }
+}
+
 void scenario_bind_history_period(struct scenario_loader *loader)
 {
     const struct scenario_node *map = scenario_node_find(loader->root, KEY);
@@ -50,6 +78,7 @@ void scenario_bind_history_period(struct scenario_loader *loader)
     // A day has no zone, which is no reason to warn that the rows have one.
     const struct scenario_place zoneless_date = loader->zoneless_date;
 
+    bind_rows(loader, map != NULL);
     if (map == NULL) {
         return;
     }
@@ -75,6 +104,22 @@ void scenario_bind_history_period(struct scenario_loader *loader)
     }
 }
 
+// A newer export may have replaced the file, and the runs would then miss its failures.
+static void doubt_rows(struct scenario_loader *loader, struct scenario_place place,
+                       const struct model_fault *fault, uint32_t n_outside)
+{
+    const char *doubt = scenario_print(
+        &loader->memory,
+        "%" PRIu32 " of the %" PRIu32 " rows of '%s' %s outside " KEY "; correct the period, or "
+        "skip such rows with '" ROWS_KEY ": " WITHIN "'",
+        n_outside, fault->law.count, fault->name, n_outside == 1 ? "is" : "are");
+
+    scenario_warning(loader, place, "%s", doubt);
+    if (loader->scenario->history_doubt == NULL) {
+        loader->scenario->history_doubt = doubt;
+    }
+}
+
 void scenario_limit_rows(struct scenario_loader *loader, const struct scenario_node *map,
                          struct model_fault *fault)
 {
@@ -95,11 +140,8 @@ void scenario_limit_rows(struct scenario_loader *loader, const struct scenario_n
                        time_text(loader, fault->law.points[fault->law.count - 1].value));
         return;
     }
-    if (n < fault->law.count) {
-        scenario_warning(loader, place,
-                         "only %" PRIu32 " of these %" PRIu32 " rows %s within " KEY
-                         "; the others are skipped",
-                         n, fault->law.count, n == 1 ? "is" : "are");
+    if (n < fault->law.count && !selects_rows(loader)) {
+        doubt_rows(loader, place, fault, fault->law.count - n);
     }
     if (fault->length.kind == SIM_LAW_TRACE) {
         fault->length.points += first;
