@@ -96,12 +96,24 @@ class HistoryUnderFailureTypes(Case):
         baseline = self.folder / 'baselines/job.yaml'
         baseline.write_text(re.sub(r'(?m)^model: \d+', 'model: 18', baseline.read_text()))
         self.assertRegex(self.recoup('check', 'job.yaml', codes=(4,)),
-                         'nothing was compared.* update the baseline: ')
+                         'nothing was compared.* update the baseline: .* Means of')
+        self.assert_lists_blesses(1, 4)
         self.describe(self.more, self.job)
         self.assertIn('(TWICE)', self.recoup('check', 'job.yaml', codes=(1,)))
         self.describe(self.more + comment, self.job)
         self.bless()
-        self.output('check', 'job.yaml')
+        self.assert_lists_blesses(2, 0)
+
+    def assert_lists_blesses(self, n, code):
+        def unique(pairs):
+            self.assertEqual(len(dict(pairs)), len(pairs), [key for key, _ in pairs])
+            return dict(pairs)
+
+        text = self.output('check', 'job.yaml', '--format', 'json', codes=(code,))
+        one, = json.loads(text, object_pairs_hook=unique)['scenarios']
+        self.assertEqual([entry['why'] for entry in one['history']], ['Test.'] * n)
+        self.assertEqual(one['starts'], {'runs': 200, 'met_failure': 200})
+        self.assertGreater(one['means']['lost_work_ns'], 0)
 
     def test_runs_without_invariant_checks_have_their_causes(self):
         self.describe(self.more + '# recoup: allow TWICE until 2999-01-01, rare\n', self.job)

@@ -207,8 +207,7 @@ static void tell_unclear(const struct check *check, struct check_item *item)
     util_text_release(&differences);
 }
 
-static void note_means(struct check_item *item, const struct trail *trails, uint32_t n,
-                       struct util_json *json)
+static void note_means(struct check_item *item, const struct trail *trails, uint32_t n)
 {
     bool has_means = item->has_baseline;
 
@@ -218,7 +217,7 @@ static void note_means(struct check_item *item, const struct trail *trails, uint
     if (has_means) {
         const struct scenario_baseline_means now = check_means_of_seeds(trails, n);
 
-        check_trend_make(&item->report.trend, &item->baseline, &now, json, &item->report.history);
+        check_trend_make(&item->report.trend, &item->baseline, &now, &item->report.history);
     }
 }
 
@@ -235,7 +234,7 @@ static uint32_t check_runs(const struct check *check, struct check_item *item,
         code = worse(code, check_seed(check, item, seeds[i], arena, &trails[i], &warnings, json));
     }
     util_json_end_array(json);
-    note_means(item, trails, n, json);
+    note_means(item, trails, n);
     for (uint32_t i = 0; i < n; i++) {
         trail_release(&trails[i]);
     }
@@ -390,6 +389,7 @@ static void end_report(const struct check *check, struct check_item *item, struc
     report->verdict = fails ? UTIL_FAIL : judge_doubts(check, item, has_unmodelled_change);
     report->code = fails ? report->code : (uint32_t)util_verdict_exit_code(report->verdict);
     if (is_compared) {
+        check_trend_json(&report->trend, &item->baseline, json);
         tell_owner(check, item);
     }
     util_json_put_string(json, "status", statuses[report->verdict]);
@@ -586,6 +586,11 @@ static uint32_t check_sample(const struct check *check, struct check_item *item,
     request->n_types = item->baseline.n_failure_types;
     request->pause_ns = item->baseline.pause_ns;
     code = check_sample_run(&sample, item, request, &item->report.details);
+    if (code == CHECK_CODE_DONE) {
+        const struct scenario_baseline_means now = check_means_of_sample(&sample);
+
+        check_trend_make(&item->report.trend, &item->baseline, &now, &item->report.history);
+    }
     if (code == CHECK_CODE_DONE && item->baseline.has_spared_starts &&
         item->scenario.config.history.is_random) {
         code = report_unpaired(check, item, &sample, json);
@@ -607,8 +612,6 @@ static uint32_t check_sample(const struct check *check, struct check_item *item,
         check_judged_release(&judged);
         util_json_key(json, "comparison");
         check_paired_json(&paired, json);
-        const struct scenario_baseline_means now = check_means_of_sample(&sample);
-        check_trend_make(&item->report.trend, &item->baseline, &now, json, &item->report.history);
     }
     check_extension_release(&extension);
     check_sample_release(&sample);

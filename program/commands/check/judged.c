@@ -159,6 +159,21 @@ static void note_idle_faults(const struct run_fault_counts *faults, struct util_
     util_text_add(notes, notes->size > 0 ? "\n" : "");
 }
 
+// In a check, the member "history" lists the entries of the baseline, so the starts have their own.
+static void put_faults(const struct run_fault_counts *faults, struct util_json *json)
+{
+    struct run_fault_counts without_starts = *faults;
+
+    without_starts.hits = (struct run_hits){0};
+    run_fault_counts_json(&without_starts, json);
+    if (faults->hits.runs > 0) {
+        util_json_put_object(json, "starts");
+        util_json_put_u64(json, "runs", faults->hits.runs);
+        util_json_put_u64(json, "met_failure", faults->hits.hit);
+        util_json_end_object(json);
+    }
+}
+
 // Returns the tally of the scenario's own faults, without its pointers.
 static struct run_tally judge_cases(struct check_judged *judged, const struct scenario *scenario,
                                     const struct check_sample *sample, struct util_json *json)
@@ -196,7 +211,7 @@ static struct run_tally judge_cases(struct check_judged *judged, const struct sc
     note_idle_faults(&faults, &judged->notes);
     if (json != NULL) {
         run_bounds_json(bounds, scenario->n_statistical_bounds, json);
-        run_fault_counts_json(&faults, json);
+        put_faults(&faults, json);
     }
     run_fault_counts_release(&faults);
     free(bounds);

@@ -218,9 +218,11 @@ static void put_means(const struct scenario_baseline_means *means, struct util_j
     }
 }
 
-static void put_history(const struct scenario_baseline *baseline,
-                        const struct scenario_baseline_means *now, struct util_json *json)
+void check_trend_json(const struct check_trend *trend, const struct scenario_baseline *baseline,
+                      struct util_json *json)
 {
+    const struct scenario_baseline_means *now = &trend->now;
+
     util_json_put_array(json, "history");
     for (uint32_t i = 0; i < baseline->n_reasons; i++) {
         const struct scenario_baseline_reason *entry = &baseline->reasons[i];
@@ -235,9 +237,11 @@ static void put_history(const struct scenario_baseline *baseline,
         util_json_end_object(json);
     }
     util_json_end_array(json);
-    util_json_put_object(json, "means");
-    put_means(now, json);
-    util_json_end_object(json);
+    if (now->runs > 0) {
+        util_json_put_object(json, "means");
+        put_means(now, json);
+        util_json_end_object(json);
+    }
 }
 
 // Completes a row that has its label.
@@ -274,8 +278,7 @@ static void add_entries(struct check_trend *trend, const struct scenario_baselin
 }
 
 void check_trend_make(struct check_trend *trend, const struct scenario_baseline *baseline,
-                      const struct scenario_baseline_means *now, struct util_json *json,
-                      struct util_text *rows)
+                      const struct scenario_baseline_means *now, struct util_text *rows)
 {
     *trend = (struct check_trend){.now = *now};
     for (uint32_t i = 0; i < baseline->n_reasons; i++) {
@@ -286,7 +289,6 @@ void check_trend_make(struct check_trend *trend, const struct scenario_baseline 
         }
         trend->has_other_kind |= means->runs > 0 && !is_of_kind(means, now);
     }
-    put_history(baseline, now, json);
     add_entries(trend, baseline, rows);
 }
 

@@ -24,11 +24,12 @@ struct scenario_baseline_means check_means_of_seeds(const struct trail *trails, 
 // Appends the members of a baseline's entry, each after a comma; nothing for one without runs.
 void check_means_text(const struct scenario_baseline_means *means, struct util_text *text);
 
-// Fills in the trend, writes the JSON members "history" and "means", and appends a table's row for
-// each entry of the history.
+// Fills in the trend, and appends a table's row for each entry of the history.
 void check_trend_make(struct check_trend *trend, const struct scenario_baseline *baseline,
-                      const struct scenario_baseline_means *now, struct util_json *json,
-                      struct util_text *rows);
+                      const struct scenario_baseline_means *now, struct util_text *rows);
+// Writes the JSON member "history", and "means" unless the trend is zeroed.
+void check_trend_json(const struct check_trend *trend, const struct scenario_baseline *baseline,
+                      struct util_json *json);
 // Appends the means of a few cases. Of many, it appends only the largest changes. The greatest
 // length, which Markdown has, adds their histories.
 void check_trend_summary(struct check_report *const *cases, uint32_t count,
