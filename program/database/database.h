@@ -13,7 +13,7 @@
 #include "util/text.h"
 
 #define DATABASE_APPLICATION_ID 0x52435550 // "RCUP"
-#define DATABASE_VERSION 16                // PRAGMA user_version
+#define DATABASE_VERSION 17                // PRAGMA user_version
 #define DATABASE_WAIT_MS 5000              // for another writer, by default
 #define DATABASE_KEY_SIZE 33u              // 32 hex digits and a zero
 

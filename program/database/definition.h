@@ -7,7 +7,7 @@
 
 // The rule by which a sweep selects its setting, as in column `selection` of table `sweep`. A sweep
 // with another number shows what it has stored, and recommends nothing.
-#define DATABASE_SELECTION_VERSION 11u
+#define DATABASE_SELECTION_VERSION 12u
 
 // Whether a point belongs to the step of a stepwise sweep that varies `axis` around `center`. A
 // step on a condition axis or on the fixes has only its center.

@@ -19,7 +19,7 @@
 #include "util/allocate.h"
 #include "util/secrets.h"
 
-_Static_assert(RUN_COLUMN_COUNT == 59 && RUN_COST_COUNT == 12 && DATABASE_VERSION == 16,
+_Static_assert(RUN_COLUMN_COUNT == 59 && RUN_COST_COUNT == 12 && DATABASE_VERSION == 17,
                "Stored databases get a new column only with a new version. Raise "
                "DATABASE_VERSION in database.h, and then update the numbers here.");
 

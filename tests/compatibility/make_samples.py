@@ -10,8 +10,8 @@ program gives. Samples of a release are made once, with the program as it was re
 If FOLDER has guarded.yaml, that scenario gets a statistical baseline. If it has tuned.yaml, the
 default sweep of that job becomes tuned.db.xz, and its sweep file tuned-sweep.yaml. The sweep files
 of SWEEPS are stored as NAME.db.xz, and a sweep of committer-job.yaml with `--vary` as
-committer.db.xz. from-inputs.tar.xz has the databases and baselines of the files in inputs/, and
-examples.tar.xz what `recoup examples` writes.
+committer.db.xz. Those of ADVISED also have their advice. from-inputs.tar.xz has the databases and
+baselines of the files in inputs/, and examples.tar.xz what `recoup examples` writes.
 
 FOLDER also gets fleet.db.gz from `advise --jobs`, and logs/ with the event logs and recordings of
 JOB, which is tests/recovery/host/release/job.c linked against the released library.
@@ -35,6 +35,7 @@ COMMITTER_RUNS = '40'
 CELL_RUNS_KEPT = 8
 SWEEPS = ('options', 'conditions', 'instant', 'filesink', 'harmful', 'withheld', 'no-gain',
           'omitted-axis', 'open-issue', 'cluster-sizes')
+ADVISED = ('tuned', 'committer')
 FROM_INPUTS = {
     **{f'{name}.db': f'sweep {name}.yaml --exit-zero --db {name}.db'
        for name in ('profiles', 'mixed', 'timeouts', 'until')},
@@ -87,6 +88,9 @@ def make_sweep(recoup: str, source: str, folder: str, name: str, *arguments: str
     path = os.path.join(folder, name + '.db')
     subprocess.run([recoup, 'sweep', *arguments, '--exit-zero', '--db', path], cwd=source,
                    check=True, stdout=subprocess.DEVNULL)
+    if name in ADVISED:
+        subprocess.run([recoup, 'advise', *arguments, '--db', path], cwd=source, check=True,
+                       stdout=subprocess.DEVNULL)
     # With gzip, all runs of the advice or no VACUUM, it would exceed the repository's size limit.
     connection = sqlite3.connect(path, isolation_level=None)
     connection.execute('DELETE FROM cell_run WHERE replication >= ?', (CELL_RUNS_KEPT,))

@@ -23,7 +23,7 @@ sys.path.insert(0, str(HERE.parent / 'checks'))
 
 from docs.commands import BLOCK, SAVED_FILE, START_EMPTY, Shell, is_skipped, steps  # noqa: E402
 
-RELEASE, COMMIT = '0.15.0', '589cf0dc998d'
+RELEASE, COMMIT = '0.16.0', 'a890a3cf2444'
 SKIPPED = 77
 
 

@@ -101,7 +101,7 @@ static void the_tables_are_those_of_the_contract(void **state)
                   " sql NOT LIKE '%STRICT%'",
                   "0");
     assert_answer(path, "PRAGMA application_id", "1380144464");
-    assert_answer(path, "PRAGMA user_version", "16");
+    assert_answer(path, "PRAGMA user_version", "17");
     assert_answer(path, "PRAGMA integrity_check", "ok");
     assert_answer(path, "PRAGMA foreign_key_check", "(none)");
 }
@@ -401,8 +401,8 @@ static void other_files_are_refused_and_left_alone(void **state)
 
     support_run_init(&s);
     add(support_path(path, "version.db"), &s);
-    execute(path, "PRAGMA user_version = 17");
-    assert_refused(path, "version 17");
+    execute(path, "PRAGMA user_version = 18");
+    assert_refused(path, "version 18");
     assert_refused(RECOUP_BINARY_DIR "/no-such-folder/x.db", "cannot be opened");
 }
 
@@ -489,13 +489,13 @@ static void version_1_is_brought_up_to_date(void **state)
     assert_answer(path, "SELECT count(*) FROM run", "2");
     support_run_init(&s);
     add(path, &s);
-    assert_answer(path, "PRAGMA user_version", "16");
+    assert_answer(path, "PRAGMA user_version", "17");
     assert_answer(path, "PRAGMA integrity_check", "ok");
     assert_answer(path, "PRAGMA foreign_key_check", "(none)");
     assert_answer(path, "SELECT group_concat(seed) FROM (SELECT seed FROM v_run ORDER BY seed)",
                   "1,2,7");
     assert_answer(path, "SELECT n FROM v_summary WHERE point_id = 1 AND metric = 'makespan'", "2");
-    assert_answer(path, "SELECT schema FROM info", "16");
+    assert_answer(path, "SELECT schema FROM info", "17");
     assert_answer(path, "SELECT substr(scenario, 1, 32) FROM point WHERE id = 1",
                   "version = 1\nprofile = flink-1.20");
     assert_answer(path, "SELECT count(*) FROM point WHERE scenario LIKE '%seed = %'", "0");

@@ -257,7 +257,7 @@ class SweepFile(unittest.TestCase):
         self.sweep(axes % '')
         self.assertEqual(self.column('SELECT role FROM axis ORDER BY n'),
                          ['setting', 'condition', 'setting'])
-        self.assertEqual(self.column('SELECT selection FROM sweep'), [11])
+        self.assertEqual(self.column('SELECT selection FROM sweep'), [12])
         self.assertEqual(self.labels('is_current'),
                          [f'min-pause=3min, parallelism={n}, fixes=none' for n in (8, 40)])
         self.assertEqual(self.labels('is_fixed AND is_own_condition'),

@@ -1,0 +1,8 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+version: 1
+name: slow
+about: Killed in the middle.
+scenario: slow.yaml
+axes:
+  - {path: config.job-event.store.write-buffer.flush-interval, name: flush, values: [100 ms, 1 s]}
+replications: 20
