@@ -313,6 +313,8 @@ struct config {
     uint32_t n_removed_keys, n_overlays;
     struct config_script script;
     struct config_unread_sql unread_sql;
+    // All files that it was read from, the last first. Only the loader of scenarios sets it.
+    const struct config_include *texts;
 };
 
 struct config_problem {

@@ -307,6 +307,31 @@ bool scenario_config_file_is_valid(const struct scenario_node *named)
     return is_list || named->kind == SCENARIO_NODE_SCALAR;
 }
 
+static void add_text(struct scenario_loader *loader, struct config *config,
+                     struct config_include file)
+{
+    struct config_include *kept = scenario_allocate(&loader->memory, sizeof(*kept));
+    *kept = file;
+    kept->next = config->texts;
+    config->texts = kept;
+}
+
+// The identity of a stored result covers these texts.
+static const struct config *with_texts(struct scenario_loader *loader, const struct config *config,
+                                       const struct layer *layers, uint32_t n)
+{
+    struct config *copy = scenario_allocate(&loader->memory, sizeof(*copy));
+    *copy = *config;
+    for (const struct layer *layer = layers; layer < layers + n; layer++) {
+        const struct scenario_file *file = &layer->file;
+        add_text(loader, copy, (struct config_include){file->name, file->text, file->size, NULL});
+        for (const struct config_include *at = layer->read.includes; at != NULL; at = at->next) {
+            add_text(loader, copy, *at);
+        }
+    }
+    return copy;
+}
+
 // `replaced` may be NULL.
 static struct scenario_node *config_file_read(struct scenario_loader *loader,
                                               const struct scenario_node *named,
@@ -335,7 +360,10 @@ static struct scenario_node *config_file_read(struct scenario_loader *loader,
     struct config_file *read = &layers[0].read;
     read->path = written;
     const struct config *config = choose(loader, node, read, name);
-    return config != NULL ? config_nodes(loader, layers, config, origin) : NULL;
+    if (config == NULL) {
+        return NULL;
+    }
+    return config_nodes(loader, layers, with_texts(loader, config, layers, n), origin);
 }
 
 // Leaves out what an earlier config-file gave: a whole configuration replaces another one.
