@@ -80,6 +80,10 @@ static void define_origin(const struct scenario_sweep *sweep, struct util_json *
     util_json_put_strings(json, "set", sweep->sets, sweep->n_sets);
     util_json_put_strings(json, "fixes", sweep->fixes, sweep->n_fixes);
     util_json_put_string(json, "key", sweep->current_key);
+    if (sweep->identity != NULL) {
+        util_json_put_string(json, "identity", sweep->identity);
+        util_text_format(json->text, ",\"jobs\":%s", sweep->jobs);
+    }
     util_json_put_string(json, "current", label_of(sweep, sweep->current_point));
     util_json_put_string(json, "fixed", label_of(sweep, sweep->fixed_point));
     if (sweep->accepts_duplicates) {

@@ -221,7 +221,7 @@ static void copy_all(struct database *database, struct database_merge_counts *co
 #define BOTH_SQL " FROM source.sweep AS o JOIN main.sweep AS h USING (sweep_key)"
 #define NAMED_SQL "SELECT 'sweep ''' || min(o.name) || '''', count(*)" BOTH_SQL
 // Parts that differ only in these have the same runs, such as those started in another folder.
-#define IGNORED_SQL "'$.origin.scenario', '$.origin.tests', '$.origin.command'"
+#define IGNORED_SQL "'$.origin.scenario', '$.origin.jobs', '$.origin.tests', '$.origin.command'"
 #define DIFFERENT_SCENARIOS                                                                        \
     "with different scenarios, because the scenario or its Flink configuration changed; the "      \
     "second was not merged. " DATABASE_COMPARE_HINT
@@ -242,7 +242,11 @@ static const struct {
                " AND json_extract(h.definition, '$.origin.key') <>"
                " json_extract(o.definition, '$.origin.key')",
      DIFFERENT_SCENARIOS},
-    // The definition does not cover the files that an axis names.
+    {NAMED_SQL " WHERE o.kind = 'sweep'"
+               " AND json_extract(h.definition, '$.origin.identity') <>"
+               " json_extract(o.definition, '$.origin.identity')",
+     DIFFERENT_SCENARIOS},
+    // The definitions of earlier releases do not cover the files that an axis names.
     {NAMED_SQL " JOIN source.point AS p ON p.sweep_id = o.id JOIN main.point AS q"
                " ON q.sweep_id = h.id AND q.n = p.n AND q.label = p.label"
                " WHERE o.kind = 'sweep' AND q.scenario <> p.scenario",

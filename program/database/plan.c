@@ -99,6 +99,17 @@ void database_plan_release(struct database_plan *plan)
 
 // --- the sweep and its axes ----------------------------------------------------------------------
 
+// The runs of such a sweep stay valid, but not what the rules have found in its files.
+static void remove_findings_of_other_files(struct database *database, const char *key,
+                                           const char *identity)
+{
+    DATABASE_QUERY(database,
+                   "DELETE FROM sweep_advice WHERE sweep_key IN (SELECT sweep_key FROM sweep"
+                   " WHERE sweep_key = ? AND json_extract(" DATABASE_SWEEP_DEFINITION_SQL
+                   ", '$.origin.identity') <> ?)",
+                   key, identity);
+}
+
 // `*changed`: the definition is not the one that the database holds.
 static void write_sweep(struct database_plan *plan, struct database *database, bool *changed)
 {
@@ -108,6 +119,7 @@ static void write_sweep(struct database_plan *plan, struct database *database, b
     struct util_text definition;
 
     database_key(parts, 2, key);
+    remove_findings_of_other_files(database, key, sweep->identity);
     util_text_init(&definition);
     database_sweep_definition(sweep, &definition);
     DATABASE_QUERY(database,

@@ -10,6 +10,7 @@
 //     1-5   keep `scenario-file`, `not-simulated` and `own-outcome` in comments, if at all
 //     1-6   have no means in their reasons
 //     3-7   record whether `expect` was missed, as `expectations-met` or `accepted-misses`
+//     1-8   lack `passed-as`
 #include "loader/baseline.h"
 
 #include <stdlib.h>
@@ -722,7 +723,8 @@ static bool check_root(struct reader *r, const struct scenario_node *root, unsig
                 {"not-simulated", BOTH, 6, 0},
                 {"own-outcome", STATISTICAL, 6, 0},
                 {"accepted-misses", STATISTICAL, 6, 7},
-                {"wrong-output-causes", STATISTICAL, 6, 0}};
+                {"wrong-output-causes", STATISTICAL, 6, 0},
+                {"passed-as", BOTH, 9, 0}};
     const char *keys[sizeof(rows) / sizeof(rows[0]) + 1];
     uint32_t version = r->version;
     uint32_t n = 0;
@@ -763,6 +765,7 @@ static void read_baseline(struct reader *r, const struct scenario_node *root)
     baseline->has_spared_starts = baseline->model == MODEL_OF_WEIGHTS;
     baseline->name = scalar(r, root, "baseline");
     baseline->recoup = scalar(r, root, "recoup");
+    baseline->passed_as = scalar(r, root, "passed-as");
     baseline->source_digest = scalar(r, root, "source-digest");
     if (r->version > VERSION_COMMENTS) {
         baseline->scenario_file = scalar(r, root, "scenario-file");
@@ -813,7 +816,7 @@ static int load_guarded(struct scenario_loader *loader, struct scenario_baseline
     }
     baseline->path = scenario_copy_text(&loader->memory, path);
     baseline->holder.path = baseline->path;
-    baseline->name = baseline->recoup = baseline->scenario_file = "";
+    baseline->name = baseline->recoup = baseline->scenario_file = baseline->passed_as = "";
     struct reader r = {.loader = loader, .baseline = baseline};
     load(&r, baseline->path, text, size);
     scenario_messages_publish(loader);

@@ -4,12 +4,13 @@
 // read as strictly as a scenario, with the same messages; written by
 // commands/check/baseline_text.h.
 //
-//     version: 8                           # of this format
+//     version: 9                           # of this format
 //     baseline: trim                       # the scenario's name
 //     reasons:                             # of every change that was accepted, the oldest first
 //       - {why: First., bad-runs: 0%, lost-work: 1.2 slot-h, ..., seeds: 1, model: 1, recoup:
 //       0.1.0}
 //     scenario: 32 hex digits              # what it meant, whatever its seed
+//     passed-as: 32 hex digits             # the job's identity; '' unless it passed its check
 //     scenario-file: ../ci/trim.yaml       # relative to this folder; '' if it is no file
 //     not-simulated: ['taskmanager.memory.process.size = 8g']
 //     recoup: 0.1.0                        # that made the runs
@@ -46,7 +47,7 @@
 #include "loader/failure.h"
 #include "loader/metrics.h"
 
-#define SCENARIO_BASELINE_VERSION 8u // that is written; all from 1 on are read
+#define SCENARIO_BASELINE_VERSION 9u // that is written; all from 1 on are read
 #define SCENARIO_BASELINE_CRASHES_MIN 2u
 #define SCENARIO_BASELINE_CRASHES_MAX 5000u // so that the file stays below the loader's limit
 #define SCENARIO_BASELINE_RUNS_MAX 64u
@@ -152,6 +153,7 @@ struct scenario_baseline {
     bool lists_unsimulated;                    // otherwise that list is unknown
     const char *name;
     char scenario[SCENARIO_BASELINE_DIGEST];
+    const char *passed_as; // the identity of the job; "" unless it is known to have passed
     const char *recoup;
     uint32_t model;
     const char *source_digest; // "" if the file has none

@@ -81,6 +81,10 @@ int cli_sweeper_load(struct cli_sweeper *c)
     const int code = cli_sweeper_read(c);
 
     database_cell_store_save(&c->cells);
+    // Files can change while the sweep runs, so they are identified now.
+    if (code == CLI_DONE && c->is_shown) {
+        sweep_jobs_identify(&c->jobs, &c->sweep);
+    }
     return code == CLI_DONE ? load_where(c) : code;
 }
 
@@ -89,6 +93,7 @@ void cli_sweeper_release(struct cli_sweeper *c)
     database_cell_store_release(&c->cells, c->advisor != NULL &&
                                                cli_signals_came(&c->advisor->shared.signals));
     sweep_outcome_release(&c->outcome);
+    util_text_release(&c->jobs.list);
     util_text_release(&c->arguments);
     util_text_release(&c->resume_command);
     sweep_job_release(&c->source);

@@ -9,6 +9,7 @@
 #include "fixes/proposal.h"
 #include "tuning/job.h"
 #include "tuning/judgement.h"
+#include "tuning/stored/jobs.h"
 
 #define CLI_VARY_OPTION                                                                            \
     {"vary", "KEY=V1,V2,...", CLI_TEXT, true,                                                      \
@@ -33,6 +34,7 @@ struct cli_sweeper { // must not be moved
     struct sweep_job source;
     struct hazard_overrides vary;
     struct scenario_sweep sweep;
+    struct sweep_jobs jobs;
     struct scenario_where where;
     struct sweep_outcome outcome;
     struct util_text arguments, resume_command;

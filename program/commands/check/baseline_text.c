@@ -228,7 +228,9 @@ static void put_header(struct util_text *text, const struct check_baseline_new *
     put_name(text, name);
     util_text_char(text, '\n');
     put_reasons(text, baseline->old, reason);
-    util_text_format(text, "scenario: %s\nscenario-file: ", digest);
+    util_text_format(text, "scenario: %s\npassed-as: ", digest);
+    put_quoted(text, baseline->passed_as != NULL ? baseline->passed_as : "");
+    util_text_add(text, "\nscenario-file: ");
     put_quoted(text, baseline->scenario_file != NULL ? baseline->scenario_file : "");
     util_text_char(text, '\n');
     put_unsimulated(text, &baseline->unsimulated);

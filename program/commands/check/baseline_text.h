@@ -21,6 +21,7 @@ struct check_baseline_new {
     const char *why;                     // the reason that is added
     const struct trail *trails;          // one a run, of one scenario
     uint32_t n_trails;
+    const char *passed_as;               // as in struct scenario_baseline; may be NULL
     const char *scenario_file;           // relative to the baseline's folder; may be NULL
     struct check_arguments unsimulated;  // borrowed
 };

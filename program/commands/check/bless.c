@@ -28,6 +28,7 @@ struct blessing {
     struct trail trails[SCENARIO_BASELINE_RUNS_MAX];
     uint32_t n_trails;
     struct check_unsimulated unsimulated;
+    char identity[SCENARIO_BASELINE_DIGEST]; // becomes "" if the job does not pass its check
     uint32_t layers; // that changed in any run
     bool changed;
     bool runs_changed; // of a statistical baseline
@@ -37,6 +38,14 @@ static bool refuse(struct blessing *b, const char *why)
 {
     util_text_format(b->text, "%s\n", why);
     return false;
+}
+
+// `check --changed-since` skips a job by its identity, which must not hide a failure or a doubt.
+static void note_verdict(struct blessing *b, const struct check_judged *judged)
+{
+    if (judged->code != CHECK_CODE_DONE || check_judged_has_doubt(judged)) {
+        b->identity[0] = '\0';
+    }
 }
 
 // The runs. False: one has no result, or does not do what the scenario expects.
@@ -59,6 +68,7 @@ static bool run_all(struct blessing *b, const uint64_t *seeds, uint32_t n,
         if (code == CHECK_CODE_INCOMPLETE) {
             check_judged_warnings(&judged, &details);
         }
+        note_verdict(b, &judged);
         check_judged_release(&judged);
         ok = code == CHECK_CODE_DONE;
         if (!ok) {
@@ -165,6 +175,10 @@ static void compare_notes(struct blessing *b)
     }
     check_unsimulated_text(&b->unsimulated, "", b->text);
     b->changed = b->changed || b->unsimulated.n_changes > 0;
+    if (!b->changed && strcmp(b->item->baseline.passed_as, b->identity) != 0) {
+        util_text_add(b->text, "records the present files of the job; its results are the same\n");
+        b->changed = true;
+    }
 }
 
 // The comment lines at the front of the old file, as they stand.
@@ -218,6 +232,7 @@ static enum check_bless_status write_baseline(struct blessing *b, const struct c
     struct check_baseline_new new = {
         .old = b->item->has_baseline ? &b->item->baseline : NULL,
         .why = b->bless->why,
+        .passed_as = b->identity,
         .trails = b->trails,
         .n_trails = b->n_trails,
         .unsimulated = b->unsimulated.after,
@@ -257,6 +272,7 @@ static enum check_bless_status bless_runs(struct blessing *b)
 {
     uint64_t own[SCENARIO_BASELINE_RUNS_MAX + 1];
     const uint64_t *seeds = b->bless->seeds;
+    const uint64_t own_seed = b->item->scenario.config.seed;
     uint32_t n = b->bless->n_seeds;
     enum check_bless_status status = CHECK_BLESS_REFUSED;
 
@@ -275,6 +291,10 @@ static enum check_bless_status bless_runs(struct blessing *b)
     }
     if (!run_all(b, seeds, n, &status)) {
         return status;
+    }
+    // Single seeds cannot test a history, and `check` always adds the scenario's own seed.
+    if (b->item->scenario.config.history.is_random || !has_seed(b, own_seed)) {
+        b->identity[0] = '\0';
     }
     compare(b);
     compare_notes(b);
@@ -371,6 +391,7 @@ static enum check_bless_status accept_sample(struct blessing *b, struct check_sa
         check_judged_failures(judged, b->text);
         return CHECK_BLESS_REFUSED;
     }
+    note_verdict(b, judged);
     sample->own_outcome = judged->outcome;
     sample->own_cause = judged->cause;
     compare_sample(b, sample, b->text);
@@ -439,6 +460,7 @@ enum check_bless_status check_bless_one(const struct check_bless *bless, struct 
     b->bless = bless;
     b->item = item;
     b->text = text;
+    check_identify(item, b->identity);
     check_unsimulated_compare(&b->unsimulated, &item->scenario,
                               item->has_baseline ? &item->baseline : NULL);
     if (owner != NULL) {

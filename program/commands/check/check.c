@@ -12,8 +12,11 @@
 #include <sys/stat.h>
 
 #include "commands/check/notes.h"
+#include "commands/check/owner.h"
 #include "database/identity.h"
+#include "database/job_identity.h"
 #include "experiment/pool/pool.h"
+#include "models/version.h"
 #include "util/allocate.h"
 #include "util/memory_limit.h"
 #include "util/names.h"
@@ -36,15 +39,42 @@ static char *baseline_file(const char *folder, const char *name)
     return util_format("%s/%s.yaml", folder, name);
 }
 
-// True when the scenario means what the baseline in `folder` was accepted for.
-static bool is_unchanged(const struct check_item *item, const char *folder)
+void check_identify(const struct check_item *item, char identity[SCENARIO_BASELINE_DIGEST])
+{
+    char job[DATABASE_KEY_SIZE];
+    const char *const parts[] = {job, RECOUP_VERSION, UTIL_STRING(MODEL_VERSION)};
+
+    database_job_identity(&item->scenario, job);
+    database_key(parts, sizeof(parts) / sizeof(parts[0]), identity);
+}
+
+// The item's own baseline decides its check, so that must be one which the check would pass too.
+static bool matches_own_baseline(const struct check *check, const struct check_item *item,
+                                 const char *identity)
+{
+    if (!item->has_baseline || strcmp(item->baseline.passed_as, identity) != 0 ||
+        item->baseline.n_crashes < check->options.runs) {
+        return false;
+    }
+    char *owner = check_other_owner(check, item);
+    const bool is_own = owner == NULL;
+
+    free(owner);
+    return is_own;
+}
+
+// Whether the job is the one that passed when its baseline in `folder` was recorded.
+static bool is_unchanged(const struct check *check, const struct check_item *item,
+                         const char *folder)
 {
     struct scenario_baseline baseline;
+    char identity[SCENARIO_BASELINE_DIGEST];
     char *path = baseline_file(folder, item->scenario.name);
+
+    check_identify(item, identity);
     bool same = scenario_or_exit(scenario_baseline_load(&baseline, path)) == SCENARIO_OK &&
-                strcmp(baseline.scenario, item->key) == 0 &&
-                (baseline.n_crashes > 0 ||
-                 scenario_baseline_run(&baseline, item->scenario.config.seed) < baseline.n_runs);
+                strcmp(baseline.passed_as, identity) == 0 &&
+                matches_own_baseline(check, item, identity);
 
     scenario_baseline_release(&baseline);
     free(path);
@@ -66,7 +96,7 @@ static bool is_selected(const struct check *check, const struct check_item *item
     if (options->tag != NULL && !has_tag(&item->scenario, options->tag)) {
         return false;
     }
-    return options->changed_since == NULL || !is_unchanged(item, options->changed_since);
+    return options->changed_since == NULL || !is_unchanged(check, item, options->changed_since);
 }
 
 static void load_baseline(const struct check *check, struct check_item *item)

@@ -110,6 +110,10 @@ void check_describe_command(const struct check_options *options, const char *com
 void check_load(const struct check *check, struct check_item *item);
 void check_unload(struct check_item *item);
 
+// Computes what a baseline stores as `passed-as` for a loaded item: the identity of its job, as
+// this release judges it.
+void check_identify(const struct check_item *item, char identity[SCENARIO_BASELINE_DIGEST]);
+
 // Loads one selected scenario, runs it with all its seeds and fills in its report.
 void check_one(const struct check *check, struct check_item *item, struct sim_arena *arena);
 

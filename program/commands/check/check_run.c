@@ -341,9 +341,11 @@ static bool check_unsimulated(const struct check *check, struct check_item *item
 static void tell_owner(const struct check *check, struct check_item *item)
 {
     if (item->other_owner != NULL) {
-        util_text_add(&item->report.details, "warning: the baseline belongs to ");
+        util_text_add(&item->report.details, "the baseline belongs to ");
         util_shown(&item->report.details, item->other_owner);
-        util_text_add(&item->report.details, ", which has the same 'name'\n");
+        util_text_add(&item->report.details,
+                      ", which has the same 'name'; to guard this file too, give it its own 'name' "
+                      "and bless it\n");
     } else if (check->options.baselines != NULL && check_notes_lack_scenario(check, item)) {
         tell_bless(check, item,
                    "warning: check may miss the deletion of this file until the baseline records "
@@ -361,7 +363,9 @@ static enum util_verdict judge_doubts(const struct check *check, struct check_it
     if (report->is_unclear || report->code == CHECK_CODE_INCOMPLETE) {
         return UTIL_CANNOT_TELL; // the details begin with the reason
     }
-    if (item->lacks_baseline && (!item->scenario.expects || check->options.strict)) {
+    if (item->other_owner != NULL) {
+        put_first(report, "the scenario has no baseline of its own");
+    } else if (item->lacks_baseline && (!item->scenario.expects || check->options.strict)) {
         put_first(report, "the scenario has no baseline");
         tell_bless(check, item, "record one: ", 0);
     } else if (report->has_untested_bound) {

@@ -28,7 +28,7 @@ static const struct cli_option check_options[] = {
     {"name", "GLOB", CLI_TEXT, false, "select scenarios whose name or path matches"},
     {"tag", "TAG", CLI_TEXT, false, "select scenarios with this tag"},
     {"changed-since", "DIR", CLI_TEXT, false,
-     "run only scenarios that differ from the baselines in this folder"},
+     "skip jobs that are unchanged since they passed with the baselines in this folder"},
     {"baselines", "DIR", CLI_TEXT, false, "folder of the baselines"},
     {"runs", "N", CLI_NUMBER(SCENARIO_BASELINE_CRASHES_MIN, SCENARIO_BASELINE_CRASHES_MAX), false,
      "require statistical baselines and repeat N of their runs"},
@@ -397,9 +397,9 @@ const struct cli_command cli_check = {
         "damages the output. A baseline of single seeds fails if a metric exceeds its tolerance, "
         "or if the run changed although the scenario and the model did not.\n\n"
         "The exit code is 4 if check cannot tell: a rise may be chance, an expectation was not "
-        "tested, an option that is not modelled has changed, a baseline has lost its scenario, or "
-        "a scenario has neither a baseline nor `expect`. --extend makes more runs, and changes no "
-        "baseline.\n\n",
+        "tested, an option that is not modelled has changed, a baseline has lost its scenario or "
+        "belongs to another, or a scenario has neither a baseline nor `expect`. --extend makes "
+        "more runs, and changes no baseline.\n\n",
     .options = check_options,
     .n_options = sizeof(check_options) / sizeof(check_options[0]),
     .words_min = 1,

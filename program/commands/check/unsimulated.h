@@ -8,22 +8,20 @@
 //     kubernetes.container.image = digest 5e1f
 //     containerized.master.env.TZ = not recorded
 //
-// Secret options and addresses are omitted. An option that Flink only passes on has no value here.
-// Of the others, only numbers and booleans are kept, and 16 bits of a digest for any other text.
-// If a text hints at a secret, the digest omits what seems to be the value of another option in it.
+// database/option_values.h says which options and values may be stored.
 #ifndef RECOUP_COMMANDS_CHECK_UNSIMULATED_H
 #define RECOUP_COMMANDS_CHECK_UNSIMULATED_H
 
+#include "database/option_values.h"
 #include "loader/baseline.h"
 #include "util/json.h"
 
 #define CHECK_OPTION_EQUALS " = "
 #define CHECK_OPTION_KEY_SIZE 200u
-#define CHECK_OPTION_VALUE_SIZE 32u
 
 struct check_option {
     char key[CHECK_OPTION_KEY_SIZE];
-    char value[CHECK_OPTION_VALUE_SIZE];
+    char value[DATABASE_OPTION_VALUE_SIZE];
 };
 
 struct check_arguments {

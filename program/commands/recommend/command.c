@@ -116,7 +116,9 @@ const struct cli_command cli_recommend = {
         "% of the lowest cost, and prefers the "
         "current values. A PRICE adds metrics: 'price + lost-work * 0.05 usd/h + bytes * 0.02 "
         "usd/gb'. bytes, requests and price are the I/O without a failure. The exit code is 1 if "
-        "no configuration qualifies. The database is only read.\n\n",
+        "no configuration qualifies. The database is only read.\n\n"
+        "If the job's files have changed since the sweep, it prints the figures, but no options "
+        "and no pass.\n\n",
     .options = recommend_options,
     .n_options = sizeof(recommend_options) / sizeof(recommend_options[0]),
     .words_min = 1,

@@ -166,7 +166,8 @@ static enum grid_status read_sweep(struct report_command *c)
 {
     const char *path = c->arguments->words[0];
     const char *axis = cli_arguments_value(c->arguments, "axis");
-    enum grid_status status = grid_read(&c->grid, path, cli_arguments_value(c->arguments, "sweep"));
+    enum grid_status status =
+        cli_read_sweep(&c->grid, path, cli_arguments_value(c->arguments, "sweep"), false);
 
     if (status != GRID_OK || axis == NULL) {
         return status;
@@ -183,7 +184,7 @@ static enum grid_status read_sweep(struct report_command *c)
 
             util_text_add(&name, c->grid.sensitivities[i].name);
             grid_release(&c->grid);
-            status = grid_read(&c->grid, path, util_text_string(&name));
+            status = cli_read_sweep(&c->grid, path, util_text_string(&name), false);
             util_text_release(&name);
             break;
         }

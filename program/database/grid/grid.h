@@ -213,6 +213,9 @@ struct grid {
     uint32_t n_fixed_rules; // as in struct scenario_sweep; 0 if it is not known
     bool is_hardened;      // its points have that profile, so no option of Flink follows from them
     bool has_earlier_rule; // than DATABASE_SELECTION_VERSION
+    // Only sweep_jobs_compare sets these two, and not in the grids of the conditions.
+    bool has_changed_job;
+    char today[UTIL_DATE_TEXT];
     bool is_advised;       // as in struct scenario_sweep, like the next two
     bool accepts_duplicates;
     bool adds_current;

@@ -132,6 +132,9 @@ struct scenario_sweep {
     bool is_advised;         // by `fixes: advised`; it has no fixes before scenario_sweep_add_plan
     bool accepts_duplicates; // the caller sets it if the user or the job does
     char today[UTIL_DATE_TEXT]; // the caller sets it, as in struct scenario_overrides
+    // The caller may set both, by tuning/stored/jobs.h: the identity of all its jobs, and a JSON
+    // array of those that a reader can load again.
+    const char *identity, *jobs;
     bool adds_current; // by that key or by `tune`: the scenario's own values are among the points
     const char *const *fixes; // of `fixes`, likewise
     uint32_t n_fixes;

@@ -482,7 +482,8 @@ const char *ranking_gap_name(enum ranking_gap gap)
         [RANKING_NO_SETTINGS] = "no-settings",   [RANKING_FEW_HITS] = "few-hits",
         [RANKING_NO_FAILURE] = "no-failover",    [RANKING_ALL_DROPPED] = "all-ruled-out",
         [RANKING_ONE_MOMENT] = "one-moment",     [RANKING_FEW_RUNS] = "few-runs",
-        [RANKING_NO_LOG] = "no-log",             [RANKING_UNTESTED_FIXES] = "untested-fixes"};
+        [RANKING_NO_LOG] = "no-log",             [RANKING_UNTESTED_FIXES] = "untested-fixes",
+        [RANKING_CHANGED_JOB] = "changed-job"};
 
     return names[gap];
 }

@@ -23,7 +23,8 @@ enum ranking_gap { // why the runs of a condition recommend no point
     // In these cases, there is a best point.
     RANKING_ONE_MOMENT, // a snapshot just before it can make the worst pause look best
     RANKING_FEW_RUNS,   // fewer than `runs_needed`
-    RANKING_UNTESTED_FIXES // its options would include fixes that can add duplicate rows
+    RANKING_UNTESTED_FIXES, // its options would include fixes that can add duplicate rows
+    RANKING_CHANGED_JOB     // its options were tested with other files
 };
 
 struct ranking_row {

@@ -112,6 +112,10 @@ static void judge_sweep(struct selection *selection)
     if (!selection->is_judged) {
         return;
     }
+    if (grid->has_changed_job) {
+        run_judgement_note(&selection->result, RUN_ENTRY_INCOMPLETE, SELECTION_CHANGED_JOB);
+        return;
+    }
     if (selection_is_incomplete(selection)) {
         run_judgement_note(&selection->result, RUN_ENTRY_INCOMPLETE, "runs are missing");
         return;

@@ -193,7 +193,8 @@ bool selection_can_be_advised(const struct selection *selection)
     const struct grid *grid = selection->grid;
 
     return grid->is_sweep && !grid->is_sensitivity && !grid->is_selection &&
-           selection->objective == NULL && !selection_is_incomplete(selection);
+           !grid->has_changed_job && selection->objective == NULL &&
+           !selection_is_incomplete(selection);
 }
 
 bool selection_has_advice(const struct selection *selection)
@@ -249,6 +250,16 @@ static int withhold_unsafe_fixes(struct ranking *t)
     return code;
 }
 
+// The rows keep their figures, but nothing shows that their options are safe for today's job.
+static void withhold_for_changed_job(struct ranking *t)
+{
+    t->recommended = GRID_NONE;
+    t->status = RANKING_NONE;
+    if (t->gap == RANKING_NO_GAP || t->gap >= RANKING_ONE_MOMENT) {
+        t->gap = RANKING_CHANGED_JOB;
+    }
+}
+
 static void rank(struct selection *selection, const struct grid *grid,
                  const struct selection_objective *objective)
 {
@@ -258,10 +269,14 @@ static void rank(struct selection *selection, const struct grid *grid,
         if (selection_has_runs(selection, c)) {
             decide_condition(selection, c);
         }
+        if (grid->has_changed_job) {
+            withhold_for_changed_job(&selection->rankings[c]);
+        }
     }
     front_mark(selection);
     selection->agrees = all_agree(selection);
-    if (!selection->agrees && !grid->has_earlier_rule && !grid_has_gaps(grid)) {
+    if (!selection->agrees && !grid->has_earlier_rule && !grid->has_changed_job &&
+        !grid_has_gaps(grid)) {
         find_common(selection);
     }
 }

@@ -8,6 +8,8 @@
 #include "tuning/choice/ranking.h"
 #include "tuning/stored/advice.h"
 
+#define SELECTION_CHANGED_JOB "the job has changed since this sweep"
+
 struct selection_objective { // the answer to a user's objective; the arrays are by point
     uint32_t point;          // or GRID_NONE
     uint32_t nearest;        // the point that the answer names: `point`, or else the closest
@@ -46,7 +48,8 @@ int selection_rank(struct selection *selection, const struct grid *grid);
 // Frees a selection. Accepts a zeroed one.
 void selection_release(struct selection *selection);
 
-// Whether an advice can belong to a selection: it is a whole sweep with all its runs.
+// Whether an advice can belong to a selection: it is a whole sweep with all its runs, and its job
+// has not changed.
 bool selection_can_be_advised(const struct selection *selection);
 // Reads the stored advice, which then decides the status and the recommended point of the shown
 // condition. Returns whether there is any.

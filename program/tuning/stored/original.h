@@ -6,8 +6,7 @@
 
 #include "database/grid/grid.h"
 
-// Appends a warning if the files now describe another job or configuration. Files that are missing
-// or invalid give none, because a database is often read elsewhere.
+// Appends the warning for a grid that `has_changed_job`, which names a newer database if it can.
 void original_describe_change(const struct grid *grid, struct util_text *text);
 // Appends the command `recoup NAME` for the job of one condition, with its overrides and with what
 // the sweep accepted.

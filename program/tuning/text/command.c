@@ -71,7 +71,7 @@ static bool can_continue(const struct selection *selection)
     const enum ranking_gap gap = selection->rankings[selection->shown].gap;
 
     return grid->arguments != NULL && grid->arguments[0] != '\0' && !grid->is_selection &&
-           !grid->is_sensitivity && selection->objective == NULL &&
+           !grid->is_sensitivity && !grid->has_changed_job && selection->objective == NULL &&
            (gap == RANKING_NO_GAP || gap == RANKING_FEW_RUNS ||
             (gap == RANKING_NO_LOG && grid->is_advised)) &&
            !selection_has_failing_best(selection) &&
@@ -117,7 +117,8 @@ void selection_add_command(const struct selection *selection, struct document *d
 {
     const struct ranking *t = &selection->rankings[selection->shown];
     struct util_text command = {0};
-    const char *lead = t->gap == RANKING_EARLIER_RULE ? "For today's advice, run:"
+    const char *lead = t->gap == RANKING_EARLIER_RULE || t->gap == RANKING_CHANGED_JOB
+                           ? "For today's advice, run:"
                        : selection_has_own_options(selection)
                            ? "They have met only the sweep's failures. Once they are set, this "
                              "command tries the other types, and prints any further fixes:"

@@ -61,6 +61,9 @@ static void describe_gap(const struct ranking *t, struct util_text *text)
         util_text_add(text, "the sweep's fixes can add duplicate rows, which only recoup advise "
                             "measures");
         break;
+    case RANKING_CHANGED_JOB:
+        util_text_add(text, SELECTION_CHANGED_JOB);
+        break;
     case RANKING_NO_GAP:
         break;
     }
@@ -247,7 +250,7 @@ void selection_describe_staleness(const struct grid *grid, struct util_text *tex
     } else if (grid->mixes_sources) {
         util_text_add(text, "These runs mix builds with different source digests, so "
                             "differences may come from the code.");
-    } else {
+    } else if (grid->has_changed_job) {
         original_describe_change(grid, text);
     }
 }

@@ -181,10 +181,10 @@ class Nodes(Workers):
         self.user.write('chain.yaml', chain.replace('slots: 1,', 'slots: 1, tcp-retries: 30,'))
         self.assertIn('TaskManager node loss',
                       self.user.run('check', 'chain.yaml', codes=(1,)).stdout)
-        later_keys = 'scenario-file|not-simulated|wrong-output-causes'
+        later_keys = 'passed-as|scenario-file|not-simulated|wrong-output-causes'
         old = re.sub(rf'(?m)^({later_keys}): .*\n', '', text[:text.index('  worker-node-lost:')])
         old = re.sub(r', bad-runs: .*model: \d+', '', old)
-        path.write_text(old.replace('version: 8', 'version: 4')
+        path.write_text(old.replace('version: 9', 'version: 4')
                         .replace('own-outcome: finished', 'expectations-met: true'))
         self.user.run('check', 'chain.yaml', codes=(4,))
 

@@ -128,8 +128,9 @@ struct changed {
 };
 
 static const struct changed broken[] = {
-    {"version: 8", "version: 9", "b.yaml:2:10: version must be 1 to 8"},
-    {"version: 8", "version: 1", "unknown key 'model'"},
+    {"version: 9", "version: 10", "b.yaml:2:10: version must be 1 to 9"},
+    {"version: 9", "version: 1", "unknown key 'model'"},
+    {"version: 9", "version: 8", "unknown key 'passed-as'"},
     {"\nmodel: ", "\nmodel: 0 #", "expected an integer of at least 1, found '0'"},
     {"baseline:", "basline:", "unknown key 'basline'; did you mean 'baseline'?"},
     {"runs:\n", "runs: []\nrnus:\n", "unknown key 'rnus'; did you mean 'runs'?"},

@@ -86,8 +86,8 @@ class History(workspace.Workspace):
 
     def test_an_old_baseline_starts_its_history_at_the_next_bless(self):
         self.bless(100, 'First.')
-        old = re.sub(r', bad-runs: .*model: \d+', '', self.baseline.read_text())
-        self.baseline.write_text(old.replace('version: 8', 'version: 6\naccepted-misses: []'))
+        old = re.sub(r', bad-runs: .*model: \d+|passed-as: .*\n', '', self.baseline.read_text())
+        self.baseline.write_text(old.replace('version: 9', 'version: 6\naccepted-misses: []'))
         self.assertIn('the next bless starts their history',
                       self.recoup('check', 'job.yaml', '--strict'))
         self.bless(110, 'Longer.')

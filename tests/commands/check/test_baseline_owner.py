@@ -47,7 +47,7 @@ class Owner(Workspace):
         self.folder /= 'ci'
         one, = self.json('check', 'copy.yaml', codes=(1,))['scenarios']
         self.assertEqual(one['baseline_owner'], 'job.yaml')
-        self.assertIn('warning: the baseline belongs to job.yaml', one['details'])
+        self.assertIn('the baseline belongs to job.yaml', one['details'])
         self.assertNotIn('bless copy.yaml', one['details'])
 
     def test_an_owner_with_an_error_keeps_its_baseline(self):

@@ -343,7 +343,7 @@ static void only_what_is_named_is_touched(void **state)
     assert_text(after, before);
     free(after);
     after = content("recoup/baselines/crash.yaml");
-    assert_non_null(strstr(after, "# Ours.\nversion: 8\n"));
+    assert_non_null(strstr(after, "# Ours.\nversion: 9\n"));
     assert_non_null(strstr(after, "better: lower, tolerance: 2.5%, gate: false}"));
     assert_non_null(strstr(after, "The first ones.', "));
     assert_non_null(strstr(after, "Joins take longer.', "));

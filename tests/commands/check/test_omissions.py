@@ -269,10 +269,10 @@ class NotSimulated(Case):
     def test_a_baseline_without_the_list_says_so(self):
         self.configure({'slot.request.timeout': '1 s'})
         self.bless('job.yaml', '--seed', '1')
-        text = re.sub('(?m)^(scenario-file|not-simulated):.*\\n(  - .*\\n)*', '',
+        text = re.sub('(?m)^(passed-as|scenario-file|not-simulated):.*\\n(  - .*\\n)*', '',
                       self.baseline.read_text())
         text = re.sub(r', bad-runs: .*model: \d+', '', text)
-        self.baseline.write_text(text.replace('version: 8', 'version: 2'))
+        self.baseline.write_text(text.replace('version: 9', 'version: 2'))
         self.assertIsNone(self.json('check', 'job.yaml', code=4)['scenarios'][0]['not_simulated'])
         self.assertIn('1 accepted', self.bless('job.yaml'))
         self.assertEqual(self.changes(), [])

@@ -240,8 +240,8 @@ class Statistical(unittest.TestCase):
                          (r'(?s)  none:\n.*', ''), (r'(stopped:\n +- \[)\d+', r'\g<1>1'),
                          (r'(paused:\n).*\n', r'\1'), ('pause: 30 s', 'pause: 0 s'),
                          ('known-issues:\n', 'known-issues:\n  - [1]\n'),
-                         ('version: 8', 'version: 3'), ('version: 8', 'version: 4'),
-                         ('version: 8', 'version: 9')]:
+                         ('version: 9', 'version: 3'), ('version: 9', 'version: 4'),
+                         ('version: 9', 'version: 10')]:
             self.baseline.write_text(good)
             self.edit_baseline(old, new)
             self.assertRegex(self.check(FIXED, 1), r'baselines/job.yaml:\d+:\d+: ')

@@ -58,8 +58,7 @@ struct fleet_facts {
     bool has_risky_script; // it brings in a rule about the output that `properties` do not show
     bool suppresses[FLEET_RULES_MAX]; // by the index of a rule
     struct hazard_job properties;
-    char content_key[DATABASE_KEY_SIZE]; // of the resolved scenario, with its bases and traces
-    char files_key[DATABASE_KEY_SIZE];   // of what only the rules see: its comments and scripts
+    char identity[DATABASE_KEY_SIZE]; // by database_job_identity
     char message[FLEET_MESSAGE_SIZE];
 };
 

@@ -108,9 +108,9 @@ int64_t fleet_store_decision_id(const struct fleet_store *store, const struct ad
     struct util_text text = {0};
 
     // A decision has the layout of this machine.
-    util_text_format(&text, "%s %s %s %d %" PRId64 " %d %d %zu", store->key, job->facts.content_key,
-                     job->facts.files_key, input->accepts_duplicates, input->failure.pause_ns,
-                     DECISION_VERSION, __BYTE_ORDER__, sizeof(struct fleet_decision));
+    util_text_format(&text, "%s %s %d %" PRId64 " %d %d %zu", store->key, job->facts.identity,
+                     input->accepts_duplicates, input->failure.pause_ns, DECISION_VERSION,
+                     __BYTE_ORDER__, sizeof(struct fleet_decision));
     for (int type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         util_text_format(&text, " %a", input->rates.per_month[type]);
     }
@@ -123,8 +123,8 @@ int64_t fleet_store_decision_id(const struct fleet_store *store, const struct ad
 int64_t fleet_store_cell_id(const struct fleet_store *store, const struct fleet_job *job,
                             int64_t decision_id, const struct advise_cell *cell)
 {
-    char *scenario = util_format("%s %s %s %" PRId64 " %s", store->key, job->facts.content_key,
-                                 job->facts.files_key, decision_id, job->name);
+    char *scenario = util_format("%s %s %" PRId64 " %s", store->key, job->facts.identity,
+                                 decision_id, job->name);
     const int64_t id =
         database_cell_id(scenario, cell->key, scenario_failure_info(cell->type)->word);
 

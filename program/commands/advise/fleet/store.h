@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The tables of a fleet in a result database. Its runs are cells (database/cells.h), and
-// fleet_decision caches the advice of each job alone. A job is identified by its name and its
-// resolved scenario. fleet, fleet_job and fleet_case are for users' queries, and are never read.
+// fleet_decision caches the advice of each job alone. A job is identified by its name and by
+// database_job_identity. fleet, fleet_job and fleet_case are only for users' queries.
 //
 // Errors stay in the code of the database, as in database/query.h.
 #ifndef RECOUP_COMMANDS_ADVISE_FLEET_STORE_H

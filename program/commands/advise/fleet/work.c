@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "commands/advise/fleet/parts.h"
-#include "database/identity.h"
+#include "database/job_identity.h"
 #include "experiment/scenario_files.h"
 #include "import/import.h"
 #include "sim/assert.h"
@@ -64,17 +64,11 @@ void fleet_source_release(struct fleet_source *source)
     util_text_release(&source->text);
 }
 
-static void find_content_key(const struct advise_job *job, char key[DATABASE_KEY_SIZE])
-{
-    const char *canonical = job->scenario.canonical;
-    database_key(&canonical, 1, key);
-}
-
 static bool has_changed(const struct advise_job *opened, const struct fleet_job *job)
 {
     char key[DATABASE_KEY_SIZE];
-    find_content_key(opened, key);
-    return strcmp(key, job->facts.content_key) != 0;
+    database_job_identity(&opened->scenario, key);
+    return strcmp(key, job->facts.identity) != 0;
 }
 
 // Reports a job that could not be loaded.
@@ -158,21 +152,6 @@ static bool concerns_output(const struct hazard_finding *finding)
            (rule->impact == HAZARD_WRONG_OUTPUT || rule->rules_out_recovery);
 }
 
-static void find_files_key(const struct advise_job *job, struct fleet_facts *facts)
-{
-    struct util_text text = {0};
-    for (uint32_t i = 0; i < hazard_count(); i++) {
-        util_text_char(&text, facts->suppresses[i] ? '1' : '0');
-    }
-    for (const struct config_script *at = &job->scenario.cluster->script;
-         at != NULL && at->text != NULL; at = at->previous) {
-        util_text_add(&text, at->text);
-    }
-    const char *whole = util_text_string(&text);
-    database_key(&whole, 1, facts->files_key);
-    util_text_release(&text);
-}
-
 // What the job's own files add to the configuration that all jobs share.
 static void describe_files(const struct advise_job *job, struct fleet_facts *facts)
 {
@@ -210,9 +189,8 @@ static void describe(const struct fleet *fleet, struct fleet_job *job)
         }
     }
     if (facts->state == FLEET_JOB) {
-        find_content_key(&opened, facts->content_key);
+        database_job_identity(&opened.scenario, facts->identity);
         describe_files(&opened, facts);
-        find_files_key(&opened, facts);
     }
     facts->properties = opened.context.job;
     facts->has_own_faults =

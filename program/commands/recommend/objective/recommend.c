@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "commands/recommend/objective/recommend.h"
 
+#include "cli/sweeps/stale.h"
 #include "commands/recommend/objective/parts.h"
 #include "database/parts.h"
 #include "database/statement.h"
@@ -84,7 +85,7 @@ enum recommend_status recommend(struct recommendation *r, const char *path,
 
     *r = (struct recommendation){.grid = &r->opened, .question = question};
     sim_arena_init(&r->arena, 0);
-    enum grid_status status = grid_read_one(&r->opened, path, question->sweep);
+    enum grid_status status = cli_read_sweep(&r->opened, path, question->sweep, true);
 
     if (status == GRID_OK && question->where != NULL) {
         status = grid_where(&r->opened, question->where, &r->where);
