@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#define _POSIX_C_SOURCE 200809L
+#define _DEFAULT_SOURCE
 #include "database/cell_store.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -236,16 +239,29 @@ void database_cell_store_save(struct database_cell_store *store)
     }
 }
 
-void database_cell_store_release(struct database_cell_store *store, bool can_resume)
+// Another command may have locked the new file for a sweep that it has not stored yet.
+static void discard_unless_locked(const char *path)
 {
-    if (store->created != NULL && !can_resume && access(store->created, F_OK) == 0) {
-        struct database database;
+    const int lock = open(path, O_RDWR | O_CLOEXEC);
+    struct database database;
 
-        if (database_open(&database, store->created, 0)) {
+    if (lock < 0) {
+        return;
+    }
+    if (flock(lock, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK) {
+        if (database_open(&database, path, 0)) {
             database.created = true;
             database_discard(&database);
         }
         database_close(&database);
+    }
+    (void)close(lock);
+}
+
+void database_cell_store_release(struct database_cell_store *store, bool can_resume)
+{
+    if (store->created != NULL && !can_resume) {
+        discard_unless_locked(store->created);
     }
     for (uint32_t i = 0; i < store->count; i++) {
         release_cell(&store->cells[i]);

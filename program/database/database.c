@@ -34,13 +34,44 @@ static int folder_error(const char *path)
     return error;
 }
 
-static const char *system_reason(struct database *database)
+// Returns the last errno of the database file or, with SQLITE_FCNTL_JOURNAL_POINTER, of its journal
+// or write-ahead log; 0 if there is none.
+static int file_error(struct database *database, int pointer)
+{
+    sqlite3_file *file = NULL;
+    int error = 0;
+
+    if (sqlite3_file_control(database->connection, "main", pointer, (void *)&file) != SQLITE_OK ||
+        file == NULL || file->pMethods == NULL ||
+        file->pMethods->xFileControl(file, SQLITE_FCNTL_LAST_ERRNO, &error) != SQLITE_OK) {
+        return 0;
+    }
+    return error;
+}
+
+// The connection does not keep the errno of a failed commit, but the file does.
+static const char *system_reason(struct database *database, int code)
 {
     int error = sqlite3_system_errno(database->connection);
-    int folder = error == ENOENT ? folder_error(database->path) : 0;
+
+    if (error == 0 && (code & 0xff) == SQLITE_IOERR) {
+        error = file_error(database, SQLITE_FCNTL_JOURNAL_POINTER);
+        error = error != 0 ? error : file_error(database, SQLITE_FCNTL_FILE_POINTER);
+    }
+    const int folder = error == ENOENT ? folder_error(database->path) : 0;
 
     error = folder != 0 ? folder : error;
-    return error != 0 ? strerror(error) : sqlite3_errmsg(database->connection);
+    return error != 0 ? strerror(error) : sqlite3_errstr(code);
+}
+
+// SQLite calls a file read-only once it has lost its name.
+static bool has_moved(struct database *database)
+{
+    int moved = 0;
+
+    return sqlite3_file_control(database->connection, "main", SQLITE_FCNTL_HAS_MOVED, &moved) ==
+               SQLITE_OK &&
+           moved != 0;
 }
 
 // Whether it was a temporary file that could not grow: this one is only read.
@@ -73,8 +104,10 @@ void database_fail(struct database *database, int code)
         util_text_add(message, "the database is damaged; restore it, or use another file");
         break;
     case SQLITE_READONLY:
-        util_text_add(message, "the database is read-only; make it writable, or use another "
-                               "file");
+        util_text_add(message,
+                      has_moved(database)
+                          ? "the database was moved or deleted while in use; repeat the command"
+                          : "the database is read-only; make it writable, or use another file");
         break;
     case SQLITE_FULL:
         util_text_add(message,
@@ -86,12 +119,12 @@ void database_fail(struct database *database, int code)
         if (writes_elsewhere(database)) {
             util_text_format(message,
                              "reading it needs a temporary file, which cannot be written: %s",
-                             system_reason(database));
+                             system_reason(database, code));
             break;
         }
         util_text_format(message, "the file cannot be %s: %s",
                          (code & 0xff) == SQLITE_IOERR ? "written" : "opened",
-                         system_reason(database));
+                         system_reason(database, code));
         break;
     case SQLITE_NOMEM:
         util_text_add(message, "out of memory");

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A database error is reported and commits nothing. Usage: test_database_errors.py RECOUP"""
 import contextlib
+import fcntl
 import os
 import resource
 import shutil
@@ -64,12 +65,21 @@ class Errors(Case):
                 self.assert_fails(process, 'locked|another')
         self.assertEqual(self.dump(), before)
 
+    def test_a_new_file_stays_for_the_sweep_that_has_locked_it(self):
+        self.path.unlink()
+        with open(self.path, 'wb') as holder:
+            fcntl.flock(holder, fcntl.LOCK_EX)
+            self.assert_fails(self.start(PLAN), 'another sweep')
+            self.assertTrue(self.path.exists())
+        self.recoup(*PLAN)
+
     def test_full(self):
         def limit_files():
             resource.setrlimit(resource.RLIMIT_FSIZE, (16384, 16384))
 
         for words in WRITERS:
-            self.assert_nothing_is_written(words, 'full|cannot be written', preexec_fn=limit_files)
+            self.assert_nothing_is_written(words, 'cannot be written: File too large',
+                                           preexec_fn=limit_files)
 
     def test_read_only(self):
         # Unlike permissions, an unknown write version in the header also stops root.
