@@ -77,6 +77,10 @@ struct model_stage {
     enum model_root_cause commit_lost_to; // why its sink never commits; MODEL_ROOT_UNKNOWN: it does
     int64_t transaction_timeout_ns; // from a writer's start until its rows expire; 0: never
     bool appends_again;   // with `commits`: also committing the same files again duplicates them
+    bool replaces_rows;   // with `commits`: a second commit has the same keys, and does no harm
+    // Its sink's coordinator collects the files of its subtasks, and commits them after the last.
+    bool is_collected;
+    bool keeps_stale_files; // that commit also has the files of attempts that were reset
     bool separate_outputs; // each consumer stage gets an output of its own
     bool is_forward;      // its parallelism is decided together with that of a producer
     bool has_known_sink;  // the scenario names its connector
@@ -537,6 +541,9 @@ struct model_config {
     uint32_t default_parallelism; // parallelism.default; 0: not set
     bool release_partitions; // jobmanager.partition.release-during-job-execution
     bool has_remote_shuffle; // a service stores the partitions, so they outlive their workers
+    bool has_shuffle_tier;   // that service is a tier, which serves only the master that filled it
+    bool resubmits_failed;   // the Kubernetes operator submits a FAILED job again
+    bool keeps_job_id;       // and the user has fixed the ID of that job
     bool hybrid_hangs;       // hybrid shuffle on Flink 1.20: recovered outputs are never consumable
     int64_t variation_nano;  // all durations of a run differ together by up to this share
     struct sim_law scheduling_delay; // drawn once per run; precedes the start of every attempt

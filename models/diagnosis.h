@@ -54,6 +54,7 @@
     X(KAFKA_TIMEOUT, "KAFKA-TIMEOUT", true)                                                        \
     X(RESUBMITTED, "RESUBMITTED", true)                                                            \
     X(SPECULATION_HANG, "SPECULATION-HANG", true)                                                  \
+    X(SHUFFLE_TIER, "SHUFFLE-TIER", true)                                                          \
     X(WORKER_RESTART, "cluster.restart", false)                                                    \
     X(STOP_AT, "stop-at", false)                                                                   \
     X(EVENTS_MAX, "events-max", false)
@@ -81,6 +82,7 @@ enum model_root_cause {
     X(DEPLOYMENT_TIMED_OUT, "deployment-timed-out")                                                \
     X(SESSION_EXPIRED, "session-expired")                                                          \
     X(TASKMANAGER_DISCONNECTED, "taskmanager-disconnected")                                        \
+    X(TIER_REJECTED_READ, "tier-rejected-read")                                                    \
     X(PARTITION_RELEASED, "partition-released")                                                    \
     X(STAGE_NOT_INITIALIZED, "stage-not-initialized")                                              \
     X(COMPLETION_MISSED, "completion-missed")                                                      \
@@ -106,7 +108,9 @@ enum model_root_cause {
     X(NODES_BLOCKED, "nodes-blocked")                                                              \
     X(NOTHING_COMMITTED, "nothing-committed")                                                      \
     X(TRANSACTION_EXPIRED, "transaction-expired")                                                  \
-    X(RESUBMISSION_APPENDED, "resubmission-appended")
+    X(RESUBMISSION_APPENDED, "resubmission-appended")                                              \
+    X(RESTARTED_ENDLESSLY, "restarted-endlessly")                                                  \
+    X(OPERATOR_RESUBMITTED, "operator-resubmitted")
 
 enum model_incident {
     MODEL_INCIDENT_NONE, // the outcome is good

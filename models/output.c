@@ -9,7 +9,9 @@
 int output_init(struct model_world *w)
 {
     for (uint32_t i = 0; i < w->config->n_stages; i++) {
-        if (w->config->stages[i].commits || w->config->stages[i].writes_directly) {
+        const struct model_stage *spec = &w->config->stages[i];
+
+        if (spec->commits || spec->writes_directly || spec->is_collected) {
             w->commits = world_alloc(w, w->n_subtasks, sizeof(*w->commits));
             break;
         }
@@ -51,9 +53,10 @@ static void commit_writer(struct model_world *w, uint32_t gid, const struct mode
         commit->expired_ns = start_ns + sink->transaction_timeout_ns;
         return;
     }
+    commit->is_replaceable = sink->replaces_rows;
     if (commit->count > 0 && sink->appends_again) {
         w->recommit = incident_now(w, MODEL_INCIDENT_APPENDED_AGAIN, MODEL_ROOT_SINK_TWICE);
-    } else if (commit->count > 0) {
+    } else if (commit->count > 0 && !sink->replaces_rows) {
         note_recommit(w, world_attempt(w, commit->attempt));
     }
     commit->attempt = attempt;
@@ -163,6 +166,48 @@ void output_write(struct model_world *w, uint32_t attempt)
     commit->count++;
 }
 
+static void commit_collected(struct model_world *w, struct model_world_stage *stage)
+{
+    for (uint32_t gid = stage->gid_first; gid < stage->gid_first + stage->parallelism; gid++) {
+        struct model_commit *commit = &w->commits[gid];
+
+        SIM_ASSERT(commit->collected > 0);
+        if (commit->count + commit->collected > 1) {
+            note_recommit(w, world_attempt(w, commit->attempt));
+        }
+        commit->count += commit->collected;
+        commit->collected = 0;
+    }
+    stage->table.n_collected = 0;
+}
+
+void output_collect(struct model_world *w, uint32_t attempt)
+{
+    const struct model_attempt *writer = world_attempt(w, attempt);
+    struct model_world_stage *stage = &w->stages[writer->stage];
+    struct model_commit *commit = &w->commits[writer->gid];
+
+    SIM_ASSERT(w->config->stages[writer->stage].is_collected);
+    // The coordinator keeps the files in memory, so those of a lost master are never committed.
+    if (stage->table.collector != w->master.incarnation) {
+        for (uint32_t i = 0; i < stage->capacity; i++) {
+            w->commits[stage->gid_first + i].collected = 0;
+        }
+        stage->table.collector = w->master.incarnation;
+        stage->table.n_collected = 0;
+    }
+    // The cause of a duplicate is why the first attempt was lost.
+    if (commit->count + commit->collected == 0) {
+        commit->attempt = attempt;
+    }
+    stage->table.n_collected += commit->collected == 0 ? 1 : 0;
+    commit->collected =
+        w->config->stages[writer->stage].keeps_stale_files ? commit->collected + 1 : 1;
+    if (stage->table.n_collected == stage->parallelism) {
+        commit_collected(w, stage);
+    }
+}
+
 // A stage without a consumer may as well write nothing, unless the scenario describes its table.
 static bool appends_to_table(const struct model_config *config, const struct model_stage *spec)
 {
@@ -187,7 +232,7 @@ static uint32_t count_visible_writers(const struct model_world *w)
     uint32_t n = w->writers_published;
 
     for (uint32_t gid = 0; w->commits != NULL && gid < w->n_subtasks; gid++) {
-        n += w->commits[gid].count > 0 ? 1 : 0;
+        n += w->commits[gid].count > 0 && !w->commits[gid].is_replaceable ? 1 : 0;
     }
     for (uint32_t i = 0; i < w->config->n_stages; i++) {
         n += w->stages[i].table.writers;
@@ -202,9 +247,10 @@ static uint32_t count_committed_twice(const struct model_world *w,
 
     for (uint32_t i = 0; w->commits != NULL && i < stage->capacity; i++) {
         // A subtask beyond the final parallelism has left its rows to the others.
-        uint32_t expected = i < stage->parallelism ? 1 : 0;
+        const uint32_t expected = i < stage->parallelism ? 1 : 0;
+        const struct model_commit *commit = &w->commits[stage->gid_first + i];
 
-        n += w->commits[stage->gid_first + i].count > expected ? 1 : 0;
+        n += commit->count > expected && !commit->is_replaceable ? 1 : 0;
     }
     return n;
 }
@@ -470,4 +516,28 @@ void output_finish(struct model_world *w, struct model_result *result)
         result->tasks_duplicated += committed > read ? committed : read;
         result->tasks_duplicated += report_resubmitted(w, i);
     }
+}
+
+void output_resubmit(struct model_world *w, struct model_result *result)
+{
+    uint64_t repeated = result->leftover_writers;
+
+    if (!w->config->resubmits_failed || w->state != MODEL_JOB_FAILED ||
+        w->options->without_faults) {
+        return;
+    }
+    for (uint32_t i = 0; w->config->keeps_job_id && i < w->config->n_stages; i++) {
+        repeated -= w->config->stages[i].commits_by_job_id ? w->stages[i].table.writers : 0;
+    }
+    // Without duplicates, the run stays a failure, whose delay already includes a resubmission.
+    if (repeated == 0) {
+        return;
+    }
+    result->diagnosis = (struct model_diagnosis){MODEL_INCIDENT_OPERATOR_RESUBMITTED,
+                                                 MODEL_ROOT_RESUBMITTED, result->makespan_ns};
+    result->state = MODEL_JOB_FINISHED;
+    result->makespan_ns += w->options->faultless_makespan_ns;
+    result->tasks_duplicated = repeated;
+    result->leftover_writers = 0;
+    result->leaves_rows = false;
 }

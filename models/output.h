@@ -15,6 +15,8 @@ struct model_world;
 struct model_commit {
     uint32_t attempt; // whose files were committed last
     uint32_t count;   // of different attempts
+    uint32_t collected;  // finished attempts whose files the sink's coordinator holds
+    bool is_replaceable; // a later commit replaces these rows
     int64_t expired_ns; // when the transaction of an attempt last expired; 0: never
 };
 
@@ -22,6 +24,8 @@ struct model_commit {
 struct model_table {
     uint32_t master;   // the incarnation that committed last; 0: none has
     uint32_t writers;  // whose rows are visible
+    uint32_t collector;   // the incarnation whose coordinator holds files; 0: none
+    uint32_t n_collected; // the subtasks whose files it holds
     int64_t repeated_ns; // when another master appended them again; 0: never
 };
 
@@ -34,10 +38,15 @@ void output_commit(struct model_world *w, uint32_t attempt);
 void output_append(struct model_world *w, uint32_t stage, bool is_complete);
 // An attempt of a writer without transactions has started. Its rows are visible at once.
 void output_write(struct model_world *w, uint32_t attempt);
+// An attempt of a stage with `is_collected` has finished, and hands its files to the coordinator.
+void output_collect(struct model_world *w, uint32_t attempt);
 // The last subtask has finished, and the JobManager begins to move files into their tables.
 void output_publish(struct model_world *w);
 // At the end of a run: reports the wrong rows of a finished job as invariant violations, and sets
 // the result's tasks_duplicated, splits_missing, leftover_writers and leaves_rows.
 void output_finish(struct model_world *w, struct model_result *result);
+// After that: if the Kubernetes operator resubmits the failed job and so repeats its rows, turns
+// the result into that of both submissions. The second one has no faults.
+void output_resubmit(struct model_world *w, struct model_result *result);
 
 #endif

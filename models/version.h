@@ -6,6 +6,6 @@
 #ifndef RECOUP_MODELS_VERSION_H
 #define RECOUP_MODELS_VERSION_H
 
-#define MODEL_VERSION 19
+#define MODEL_VERSION 20
 
 #endif

@@ -243,6 +243,8 @@ void invariants_check_hang(struct model_world *w)
         if (w->invariants.on) {
             report_hang(w, invariant_blame(w, "H54"));
         }
+    } else if (!idles && w->incidents.failure.root == MODEL_ROOT_SHUFFLE_TIER) {
+        *outcome = incident_now(w, MODEL_INCIDENT_RESTARTED_ENDLESSLY, MODEL_ROOT_SHUFFLE_TIER);
     } else if (w->workers.n_alive == 0 && w->config->cluster.restart_never) {
         *outcome = incident_now(w, MODEL_INCIDENT_NO_TASKMANAGER, MODEL_ROOT_WORKER_RESTART);
     } else if (!idles && storage_blocks_job(w)) {

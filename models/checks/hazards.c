@@ -78,6 +78,7 @@ static const struct known_issue issues[] = {
     {"H52", ALWAYS, MODEL_ROOT_KAFKA_TIMEOUT},
     {"H53", ALWAYS, MODEL_ROOT_RESUBMITTED},
     {"H54", IN_FLINK, MODEL_ROOT_SPECULATION_HANG},
+    {"H55", IN_FLINK, MODEL_ROOT_SHUFFLE_TIER},
 };
 
 static const struct known_issue *find_issue(const char *id)

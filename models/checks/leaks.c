@@ -169,7 +169,8 @@ void invariants_check_leaks(struct model_world *w)
     struct consumers *by_stage = NULL;
 
     SIM_ASSERT(w->state == MODEL_JOB_FINISHED);
-    if (!w->config->release_partitions || !w->config->options.recovery_enabled) {
+    if (!w->config->release_partitions || !w->config->options.recovery_enabled ||
+        w->config->has_remote_shuffle) {
         return;
     }
     for (uint32_t i = 0; i < w->n_attempts; i++) {

@@ -157,6 +157,41 @@ static bool reads_vanished_host(const struct model_world *w, uint32_t index)
     return incident_of(w, index).incident == MODEL_INCIDENT_TASKMANAGER_VANISHED;
 }
 
+// Whether the attempt reads a partition that an earlier master has registered with the tier.
+static bool reads_recovered_output(const struct model_world *w, const struct model_attempt *attempt)
+{
+    const struct model_world_stage *stage = &w->stages[attempt->stage];
+
+    for (uint32_t e = 0; e < stage->n_in_edges; e++) {
+        const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
+        const struct model_world_stage *producer = &w->stages[edge->producer];
+        uint32_t at, end;
+        if (producer->replayed_by != w->master.incarnation)
+            continue;
+        for (producers_of(w, attempt, edge, &at, &end); at < end; at++) {
+            uint32_t output = w->subtasks[producer->gid_first + at].attempt;
+            if (world_attempt(w, output)->incarnation < attempt->incarnation)
+                return true;
+        }
+    }
+    return false;
+}
+
+// The error names no partition, so Flink restarts only the reader, which then fails again.
+static bool fails_on_tier(struct model_world *w, uint32_t index)
+{
+    const struct model_attempt *attempt = world_attempt(w, index);
+
+    if (!w->config->has_shuffle_tier || !reads_recovered_output(w, attempt))
+        return false;
+    invariants_report(w, "R16", "H55", "the shuffle tier refuses the recovered inputs of %s",
+                      w->config->stages[attempt->stage].name);
+    incident_mark(w, index,
+                  incident_now(w, MODEL_INCIDENT_TIER_REJECTED_READ, MODEL_ROOT_SHUFFLE_TIER));
+    master_attempt_failed(w, index, MODEL_INPUTS_THERE);
+    return true;
+}
+
 bool inputs_found(struct model_world *w, uint32_t index)
 {
     const struct model_attempt *attempt = world_attempt(w, index);
@@ -169,7 +204,7 @@ bool inputs_found(struct model_world *w, uint32_t index)
         worker->first_read_ns = w->now_ns;
     }
     if (missing == MODEL_INPUTS_THERE)
-        return true;
+        return !fails_on_tier(w, index);
     inherit_incident(w, index, missing);
     int64_t left_ns = reads_vanished_host(w, index)  ? connection_fails_ns(w, index) - w->now_ns
                       : lost_with_worker(w, missing) ? 0

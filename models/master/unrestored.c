@@ -149,7 +149,9 @@ void unrestored_report_arrives(struct model_world *w, const struct recoup_event 
 {
     struct model_master_state *m = &w->master;
 
-    if (m->job == NULL || recoup_phase(m->job) != RECOUP_PHASE_WAITING) {
+    // No recovery with a tier has failed in this way, and one that did would hide SHUFFLE-TIER.
+    if (m->job == NULL || recoup_phase(m->job) != RECOUP_PHASE_WAITING ||
+        w->config->has_shuffle_tier) {
         return;
     }
     for (uint32_t i = 0; i < report->worker_report.n_partitions; i++) {

@@ -131,10 +131,13 @@ void worker_hold(struct model_world *w, uint32_t attempt)
     SIM_ASSERT(a->partition == MODEL_PARTITION_NONE);
     SIM_ASSERT(worker->alive);
     a->partition = MODEL_PARTITION_HELD;
+    // A TaskManager reports the partitions of a tier to the next JobManager, but stores none.
+    if (!w->config->has_remote_shuffle || w->config->has_shuffle_tier) {
+        held_add(w, worker, attempt);
+    }
     if (w->config->has_remote_shuffle) {
         return;
     }
-    held_add(w, worker, attempt);
     uint64_t bytes = schedule_stored_bytes(w, a);
     worker->held_bytes =
         bytes < INT64_MAX - worker->held_bytes ? worker->held_bytes + bytes : INT64_MAX;
@@ -184,7 +187,7 @@ static void drop_all(struct model_world *w, uint32_t worker, enum model_drop_rea
     if (!worker_reserve_report(w, self->listed)) {
         return;
     }
-    uint32_t n = held_list(w, self, w->workers.report_attempts);
+    uint32_t n = w->config->has_remote_shuffle ? 0 : held_list(w, self, w->workers.report_attempts);
     // In the other cases the worker is dead or on its own, so no master counts on its outputs.
     if (reason == MODEL_DROP_NEW_LEADER || reason == MODEL_DROP_TIMER) {
         invariants_worker_drops(w, worker, why.root, w->workers.report_attempts, n);

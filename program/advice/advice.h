@@ -91,6 +91,7 @@ struct advice_remedy {
     const char *name; // in JSON
     char title[ADVICE_TITLE_SIZE];
     char note[ADVICE_TITLE_SIZE]; // its main cost or condition, for a table
+    const char *condition;        // sentences that must accompany that table; may be NULL
     const char *details;          // sentences on how to apply it
     struct advise_monthly month;
     uint64_t shuffle_peak_bytes; // per TaskManager, if it keeps partitions; else 0

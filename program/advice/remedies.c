@@ -72,6 +72,7 @@ static void use_remote_shuffle(struct advice *advice)
         .name = "remote-shuffle",
         .title = "Remote shuffle",
         .note = "no job recovery",
+        .condition = "Remote shuffle moves the risk to the service. " HAZARD_SHUFFLE_WORKERS,
         .details = "A service such as Apache Celeborn stores the partitions. The month includes "
                    "the higher cost of JobManager failures, but no failure of the service."};
     (void)add(advice, &remedy,

@@ -91,7 +91,7 @@ static int apply_overlays(struct cli_job *job)
             return CLI_USAGE;
         }
         char *path = path_for_scenario(job, overlay->path, "");
-        code = path != NULL ? cli_overlay_apply(&job->file, overlay, path) : CLI_OUTSIDE;
+        code = path != NULL ? cli_overlay_apply(&job->file, &job->overlays, i, path) : CLI_OUTSIDE;
         free(path);
     }
     return code;
@@ -102,7 +102,7 @@ static int read_config(struct cli_job *job, const struct cli_arguments *argument
                        const char *given)
 {
     const struct util_held *held = &arguments->held;
-    bool is_loaded_again = arguments->command->job == CLI_SIMULATES_JOB && job->path != NULL;
+    const bool is_loaded_again = job->overlays.is_loaded_again;
     const char *name = strrchr(given, '#');
     char *path = util_strndup(given, name != NULL ? (size_t)(name - given) : strlen(given));
     int error = cli_read_config(&job->file, held, path, job->overlays.n > 0);
@@ -195,7 +195,8 @@ int cli_job_open(struct cli_job *job, const struct cli_arguments *arguments)
         }
     }
     int code = job->path != NULL ? import(job, &arguments->held) : CLI_DONE;
-    code = code == CLI_DONE ? cli_overlays_read(&job->overlays, arguments) : code;
+    const bool is_simulated = arguments->command->job == CLI_SIMULATES_JOB && job->path != NULL;
+    code = code == CLI_DONE ? cli_overlays_read(&job->overlays, arguments, is_simulated) : code;
     return code == CLI_DONE && config != NULL ? read_config(job, arguments, config) : code;
 }
 

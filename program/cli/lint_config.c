@@ -81,18 +81,21 @@ static int exit_code(int error)
     return error == CONFIG_OK ? CLI_DONE : error == CONFIG_ENOMEM ? CLI_OUTSIDE : CLI_USAGE;
 }
 
-int cli_overlays_read(struct cli_overlays *overlays, const struct cli_arguments *arguments)
+int cli_overlays_read(struct cli_overlays *overlays, const struct cli_arguments *arguments,
+                      bool is_loaded_again)
 {
     int code = CLI_DONE;
-    *overlays =
-        (struct cli_overlays){util_calloc(arguments->n_given + 1, sizeof(*overlays->files)), 0};
+    *overlays = (struct cli_overlays){
+        .files = util_calloc(arguments->n_given + 1, sizeof(*overlays->files)),
+        .is_loaded_again = is_loaded_again};
     for (uint32_t i = 0; i < arguments->n_given; i++) {
         const struct cli_given *given = &arguments->given[i];
         if (strcmp(arguments->command->options[given->option].name, "overlay") == 0) {
             struct config_file *file = &overlays->files[overlays->n++];
             int error = cli_read_config(file, &arguments->held, given->value, true);
             code = cli_worse(code, exit_code(error));
-            if (error != CONFIG_OK || !file->has_client) { // otherwise when it is applied
+            // The warnings of a client's file depend on the file below it.
+            if (error != CONFIG_OK || (!file->has_client && !is_loaded_again)) {
                 cli_complain_config(file);
             }
         }
@@ -105,10 +108,13 @@ int cli_overlays_read(struct cli_overlays *overlays, const struct cli_arguments 
     return code;
 }
 
-int cli_overlay_apply(struct config_file *file, const struct config_file *overlay, const char *path)
+int cli_overlay_apply(struct config_file *file, const struct cli_overlays *overlays, uint32_t index,
+                      const char *path)
 {
+    const struct config_file *overlay = &overlays->files[index];
     int error = config_file_overlay(file, overlay, path);
-    if (error != CONFIG_ENOMEM && overlay->has_client) {
+    if (error != CONFIG_ENOMEM && overlay->has_client &&
+        (error != CONFIG_OK || !overlays->is_loaded_again)) {
         cli_complain_config(file->last_overlay);
     }
     if (error == CONFIG_INVALID) {
@@ -265,8 +271,7 @@ static void examine(struct checkup *checkup, uint32_t index)
     complain_file(checkup, file);
     int code = exit_code(error);
     for (uint32_t i = 0; code == CLI_DONE && i < checkup->overlays.n; i++) {
-        const struct config_file *overlay = &checkup->overlays.files[i];
-        code = cli_overlay_apply(file, overlay, overlay->path);
+        code = cli_overlay_apply(file, &checkup->overlays, i, checkup->overlays.files[i].path);
     }
     const struct config *selected = selection(file, source->path, &code);
     checkup->code = cli_worse(checkup->code, code);
@@ -381,7 +386,7 @@ int cli_lint_config(const struct cli_arguments *arguments, struct cli_lint_files
     struct checkup checkup;
     checkup_init(&checkup, arguments, (size_t)files->count + 1);
     checkup.all = files;
-    int code = cli_overlays_read(&checkup.overlays, arguments);
+    int code = cli_overlays_read(&checkup.overlays, arguments, false);
     if (code != CLI_DONE) {
         checkup_release(&checkup);
         return code;

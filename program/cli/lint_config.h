@@ -19,11 +19,13 @@ int cli_read_config(struct config_file *file, const struct util_held *held, cons
 struct cli_overlays {
     struct config_file *files;
     uint32_t n;
+    bool is_loaded_again; // with a scenario, whose loader then gives the warnings
 };
 // Reads them. Returns an exit code, after a message if that is not CLI_DONE. Release in all cases.
-int cli_overlays_read(struct cli_overlays *overlays, const struct cli_arguments *arguments);
+int cli_overlays_read(struct cli_overlays *overlays, const struct cli_arguments *arguments,
+                      bool is_loaded_again);
 // Lays one over `file`; a scenario finds it at `path`. Returns an exit code in the same way.
-int cli_overlay_apply(struct config_file *file, const struct config_file *overlay,
+int cli_overlay_apply(struct config_file *file, const struct cli_overlays *overlays, uint32_t index,
                       const char *path);
 // Frees them. Accepts a zeroed list.
 void cli_overlays_release(struct cli_overlays *overlays);

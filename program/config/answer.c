@@ -17,7 +17,11 @@ bool config_answer_read(struct config_reader *reader, const struct config_docume
         return false;
     }
     uint32_t cluster = config_cluster_add(reader, "", node->line);
-    reader->clusters[cluster].config.version = version;
+    config_release_add(reader, &reader->clusters[cluster].config,
+                       (struct config_release){.text = version,
+                                               .origin = CONFIG_VERSION_ENTRY,
+                                               .weight = CONFIG_RELEASE_RUNNING},
+                       node->line);
     struct config_block block = {.wrapper = CONFIG_WRAPPER_ANSWER,
                                  .style = CONFIG_STYLE_YAML,
                                  .path = "",

@@ -145,6 +145,9 @@ struct config_allowance {
 
 // Whether a comment has a reason, and a date that has not passed. `today` may be NULL or "".
 bool config_allowance_holds(const struct config_allowance *comment, const char *today);
+// Whether a configuration has such a comment on a rule.
+struct config;
+bool config_allows(const struct config *config, const char *rule, const char *today);
 
 enum config_workload_kind {
     CONFIG_WORKLOAD_NONE,     // the file only has options
@@ -192,7 +195,7 @@ struct config_source {
     struct config_source *next;
 };
 
-// A statement of a SQL script.
+// A line of a file, such as that of a statement in a SQL script.
 struct config_place {
     const char *path;
     uint32_t line; // 0: there is none
@@ -225,17 +228,28 @@ struct config_table {
     const struct config_table *next;
 };
 
+// The oldest of Iceberg's JARs, as major * 100 + minor; 0: no file names one.
+struct config_iceberg {
+    unsigned version;
+    unsigned module; // the version of Flink for which it is built
+};
+
 // A kind of sink in a SQL script, with the first statement that writes to it.
 struct config_sink {
     const struct scenario_connector *connector; // of its table or catalog; NULL: unknown
     bool overwrites, upserts, is_transactional;
     bool keeps_no_rows;     // print or blackhole
     bool has_doubtful_key;  // it upserts, but a retry may give its rows other keys
+    bool has_assumed_key;   // it has a primary key, but a hidden UUID() is assumed to fill that
+    bool is_bulk;           // it appends to Hudi with a writer that withdraws an earlier attempt
     bool compacts;          // Hive's auto-compaction
     bool is_described;      // the script shows whether the table has a primary key
     bool is_unpartitioned;  // the script defines the table, and without partitions
     bool is_rebalanced;     // sink.parallelism gives several writers their rows by round robin
     bool has_commit_option; // an earlier SET has turned on the connector's `commit_option`
+    int64_t transaction_timeout_ns; // 0: it has no transactions, or the value is no number
+    const char *template_key;       // an option that decides its kind, but is a template; or NULL
+    const char *template_remedy;    // the key of a stage that can stand for that option
     const struct config_table *tables; // all of this kind
     struct config_place place;
     struct config_sink *next;
@@ -259,11 +273,34 @@ struct config_script {
     struct config_place creation;   // that fails if the script runs again
     struct config_place offset_commit; // reads Kafka from the offsets that its readers commit
     struct config_place offset_end;    // reads Kafka up to those offsets
+    struct config_place open_offsets;  // may do either, depending on a template
+    struct config_place open_source;   // reads a table whose kind of source is a template
     struct config_place listed_offsets; // either, but only in partitions that it does not list
-    unsigned iceberg_version; // the oldest in ADD JAR, as config_iceberg_version returns it
+    struct config_iceberg iceberg;      // of the JARs in ADD JAR
     bool disables_chaining;            // for one of its jobs
     const char *text, *text_path;
     const struct config_script *previous; // that runs before it, as with `sql-client -i`
+};
+
+// How much a place in the files says about the release that runs the job.
+enum config_release_weight {
+    CONFIG_RELEASE_SHOWN,   // all such places must agree
+    CONFIG_RELEASE_RUNNING, // a JobManager has reported it, so no other place counts
+    CONFIG_RELEASE_GUESS,   // the tag may count something else, so it only completes another
+    CONFIG_RELEASE_CLIENT,  // it may differ from the cluster's, so it only fills a gap
+};
+
+// A place that shows Flink's release, as an item of a list.
+struct config_release {
+    const char *text;   // "1.20" or "1.20.2"; "" for a template, or an image of the user's own
+    const char *origin; // "flinkVersion", "image" or an option; an overlay replaces the same one
+    struct config_place place;
+    enum config_release_weight weight;
+    bool is_only_stated;      // it is flinkVersion, which selects no code
+    bool is_flink_image;      // so an overlay can give it another tag
+    bool is_tag;              // such an overlay, which has found no image below it
+    const char *option_value; // of the setting that shows it, if one does
+    const struct config_release *next;
 };
 
 // What a file shows of Kubernetes apart from its options, from weak to strong.
@@ -280,9 +317,12 @@ struct config {
     const char *name; // of the manifest; "" where the file names none
     uint32_t line;    // where it begins
     enum config_mode mode;
-    const char *version; // "1.20" of flinkVersion or an image's tag; "" where it is not said
-    const char *image;   // of an operator's cluster, which may have no such tag; NULL: not said
-    uint32_t masters;    // replicas of the master; 0: not said
+    const char *version; // the text of `release`; "" where it is not said
+    const struct config_release *releases;
+    const struct config_release *release;       // the most exact of them, or the worst; or NULL
+    const struct config_release *other_release; // one that contradicts it; or NULL
+    uint32_t masters, workers;                  // their replicas; 0: not said
+    struct config_place masters_place, workers_place, namespace_place;
     enum config_hint kubernetes_hint; // evidence for config_platform(), which decides
     bool is_standalone;  // the operator, and not Flink, starts its TaskManagers
     bool streams;        // its job goes on from savepoints, so that it is no batch job
@@ -292,7 +332,7 @@ struct config {
     const char *unmounted;  // why its pods do not read its ConfigMap, with the remedy; or NULL
     struct config_restart restart;
     bool is_unnamed;     // `name` is "" or was generated
-    bool has_default_masters; // `masters` is the platform's default
+    bool has_default_masters, has_default_workers; // the number is the platform's default
     enum config_namespace process_namespace;
     const struct config_block *blocks;
     const struct config_setting *settings; // in the order in which they count
@@ -387,6 +427,14 @@ int config_file_join(struct config_file *file, const struct config *session,
 const struct config_setting *config_find(const struct config *config, enum config_role role,
                                          const char *key);
 
+// The file and line of a setting.
+static inline struct config_place config_place_of(const struct config *config,
+                                                  const struct config_setting *setting)
+{
+    const char *file = config->n_blocks > 0 ? config->blocks[setting->block].file : NULL;
+    return (struct config_place){file != NULL ? file : config->path, setting->line};
+}
+
 // A setting whose key is a parent of `key`, as env.java.opts is of env.java.opts.all; or NULL.
 const struct config_setting *config_find_above(const struct config *config, const char *key);
 
@@ -406,6 +454,14 @@ const struct config_sink *config_find_overwrite(const struct config_script *scri
 // What a scenario's `sink` would name for a sink with these options; NULL if that is unknown.
 const struct scenario_connector *config_sink_connector(const struct config *config,
                                                        const struct config_sink *sink);
+// The same for an Iceberg table without Sink V2.
+const struct scenario_connector *config_default_iceberg_sink(const struct config_sink *sink);
+// An option that decides what happens to a sink's rows, but has no known value; or NULL.
+const char *config_sink_template(const struct config *config, const struct config_sink *sink);
+// The key of a stage that can stand for that option.
+const char *config_template_remedy(const struct config *config, const struct config_sink *sink);
+// Whether the value of the option with exactly this name is filled in later.
+bool config_is_later(const struct config *config, const char *key);
 
 // Whether a sink is Iceberg's, and the options ask for its Sink V2.
 bool config_requests_iceberg_v2(const struct config *config, const struct config_sink *sink);
@@ -417,6 +473,8 @@ unsigned config_version_number(const char *text);
 // The oldest version of Iceberg among the JARs that the options and scripts name, as
 // major * 100 + minor. 0 if they name none.
 unsigned config_iceberg_version(const struct config *config);
+// Whether the files name a connector's JAR that works around this defect of Flink.
+bool config_avoids_defect(const struct config *config, const struct flink_defect *defect);
 // Whether the files show a Flink before 1.19, for which no version of Iceberg has that option.
 bool config_predates_iceberg_v2(const struct config *config);
 // Whether the files show a version of Flink or of Iceberg with which that option has no effect.
@@ -509,6 +567,9 @@ enum config_platform {
 // UNKNOWN without evidence. With equal evidence, the later platform of the enum wins in a file,
 // and settings without a block, such as those of a recorded job, are UNKNOWN.
 enum config_platform config_platform(const struct config *config);
+// Whether that evidence is execution.target, a manifest or an option that Flink sets. `place`
+// receives it. Any other evidence may be left over from another platform.
+bool config_shows_platform(const struct config *config, struct config_place *place);
 // Whether every JobManager of an application gives its job the same ID without high availability.
 bool config_fixes_job_id(const struct config *config);
 // Whether it is written for YARN, which starts and limits masters in its own way.

@@ -23,6 +23,7 @@
     .commit = SCENARIO_COMMIT_DIRECT, .writer = SCENARIO_WRITER_KEPT,                              \
     .commit_evidence = "Flink's Fault Tolerance Guarantees: at least once; see SINK-TWICE"
 #define ONLY_SINK .source = SCENARIO_SOURCE_NONE, .source_evidence = "it is only a sink"
+#define HUDI_WRITERS .has_coordinator = true, .writer = SCENARIO_WRITER_KEPT
 #define SAME_DOCUMENT_ID                                                                           \
     .other_signs = "a primary key in a script", .commit = SCENARIO_COMMIT_SAFE,                    \
     .commit_evidence = "a retry replaces the documents with the same ID",                          \
@@ -94,6 +95,7 @@ static const struct scenario_connector connectors[] = {
      .writer = SCENARIO_WRITER_KEPT,
      .is_writer_run = true},
     {.name = "jdbc-upsert",
+     .refines = "jdbc",
      .other_signs = "a primary key in a script",
      .source = SCENARIO_SOURCE_NONE,
      .source_evidence = "it is only a sink",
@@ -133,11 +135,23 @@ static const struct scenario_connector connectors[] = {
      .is_writer_run = true},
     {.name = "kafka-upsert",
      .sql = "upsert-kafka",
+     .refines = "kafka",
      .source = SCENARIO_SOURCE_RESTARTS,
      .source_evidence = "kafka 3.4.0-1.20 and 4.0.1-2.0: the source of kafka",
      .commit = SCENARIO_COMMIT_SAFE,
-     .commit_evidence = "a retry writes the same keys; with transactions, see KAFKA-TIMEOUT",
+     .has_idle_committer = true,
+     .commit_evidence = "a retry writes the same keys",
      .writer = SCENARIO_WRITER_KEPT},
+    {.name = "kafka-upsert-exactly-once",
+     .refines = "kafka|kafka-exactly-once|kafka-upsert",
+     .other_signs = "its delivery guarantee in a script",
+     ONLY_SINK,
+     .commit = SCENARIO_COMMIT_REPLACES,
+     .commit_evidence = "the committer of kafka-exactly-once, with keys; see KAFKA-TIMEOUT",
+     .transaction_timeout_ns = CONFIG_TRANSACTION_TIMEOUT_NS,
+     .loses_commit = &flink_aborts_transactions,
+     .loses_commit_rule = "KAFKA-EMPTY",
+     .writer = SCENARIO_WRITER_FORWARDS},
     {.name = "kinesis",
      .sql = "kinesis",
      .source_evidence = "assumption: not tested",
@@ -188,6 +202,7 @@ static const struct scenario_connector connectors[] = {
      .writer = SCENARIO_WRITER_KEPT,
      .is_writer_run = true},
     {.name = "iceberg-append",
+     .upsert = "iceberg-upsert",
      .allows_copies = true,
      .committer = "IcebergFilesCommitter",
      .source = SCENARIO_SOURCE_NONE,
@@ -198,6 +213,7 @@ static const struct scenario_connector connectors[] = {
      .writer = SCENARIO_WRITER_KEPT,
      .is_writer_run = true},
     {.name = "iceberg-overwrite",
+     .refines = "iceberg-append",
      .allows_copies = true,
      .other_signs = "only in a scenario",
      .source = SCENARIO_SOURCE_NONE,
@@ -208,6 +224,7 @@ static const struct scenario_connector connectors[] = {
      .writer = SCENARIO_WRITER_EXPIRED,
      .is_writer_run = true},
     {.name = "iceberg-upsert",
+     .refines = "iceberg-append",
      .allows_copies = true,
      .other_signs = "write.upsert.enabled in a script",
      .source = SCENARIO_SOURCE_NONE,
@@ -222,9 +239,38 @@ static const struct scenario_connector connectors[] = {
      .jar = "hudi",
      .has_catalog = true,
      .source = SCENARIO_SOURCE_INPUT_FORMAT,
-     .source_evidence = "HoodieTableSource reads bounded tables through an InputFormat",
+     .source_evidence = "hudi 1.0.1 reads bounded tables through an InputFormat",
+     .is_source_run = true,
      .source_option = "read.source-v2.enabled",
-     .commit = SCENARIO_COMMIT_UNKNOWN},
+     .upsert = "hudi-upsert",
+     .commit = SCENARIO_COMMIT_COLLECTS,
+     .commit_evidence = "an insert repeats a finished writer's rerun, and a second commit; see "
+                        "SINK-TWICE",
+     .is_commit_run = true,
+     .keeps_stale_files = true,
+     HUDI_WRITERS,
+     .is_writer_run = true},
+    {.name = "hudi-bulk",
+     .refines = "hudi",
+     .other_signs = "bulk_insert or write.insert.cluster in a script",
+     ONLY_SINK,
+     .commit = SCENARIO_COMMIT_COLLECTS,
+     .commit_evidence = "hudi 1.0.1 drops the files of a rerun, but repeats a second commit",
+     HUDI_WRITERS},
+    {.name = "hudi-overwrite",
+     .refines = "hudi",
+     .other_signs = "INSERT OVERWRITE in a script",
+     ONLY_SINK,
+     .commit = SCENARIO_COMMIT_SAFE,
+     .commit_evidence = "hudi 1.0.1: a second commit replaces the files of the first",
+     HUDI_WRITERS},
+    {.name = "hudi-upsert",
+     .refines = "hudi",
+     .other_signs = "a script's table with the default write.operation",
+     ONLY_SINK,
+     .commit = SCENARIO_COMMIT_SAFE,
+     .commit_evidence = "hudi 1.0.1: a second commit replaces the same keys",
+     HUDI_WRITERS},
     {.name = "delta",
      .sql = "delta",
      .jar = "delta-flink",
@@ -293,6 +339,18 @@ bool scenario_connector_commits_once(const struct scenario_connector *connector)
 {
     return connector->commit == SCENARIO_COMMIT_BY_JOB_ID ||
            connector->commit == SCENARIO_COMMIT_BY_SUBMISSION;
+}
+
+bool scenario_connector_can_duplicate(const struct scenario_connector *connector)
+{
+    return connector->commit >= SCENARIO_COMMIT_COLLECTS;
+}
+
+bool scenario_connector_has_committer(const struct scenario_connector *connector)
+{
+    return connector->commit == SCENARIO_COMMIT_DUPLICATES ||
+           connector->commit == SCENARIO_COMMIT_APPENDS ||
+           connector->commit == SCENARIO_COMMIT_REPLACES;
 }
 
 enum scenario_source_kind scenario_connector_source(const struct scenario_connector *connector,

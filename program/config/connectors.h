@@ -30,8 +30,11 @@ enum scenario_commit_kind {
     SCENARIO_COMMIT_NONE, // the connector has no sink
     SCENARIO_COMMIT_UNKNOWN,
     SCENARIO_COMMIT_SAFE,
-    SCENARIO_COMMIT_BY_JOB_ID, // safe, because a second commit of the same job ID is dropped
+    SCENARIO_COMMIT_BY_JOB_ID,     // safe, because a second commit of the same job ID is dropped
     SCENARIO_COMMIT_BY_SUBMISSION, // the same until main() builds the job again
+    SCENARIO_COMMIT_REPLACES,      // safe, because its transactions write the same keys again
+    // The following kinds duplicate rows.
+    SCENARIO_COMMIT_COLLECTS,  // its coordinator commits whenever all writers have finished
     SCENARIO_COMMIT_APPENDS,   // each attempt of its committer adds the files
     SCENARIO_COMMIT_DIRECT,    // it has no transactions, so each attempt of a writer adds its rows
     SCENARIO_COMMIT_DUPLICATES // as the stage key `commits` simulates it
@@ -66,7 +69,10 @@ struct scenario_connector {
     const char *commit_evidence;
     bool is_commit_run;
     bool has_idle_committer;   // the plan has a committer, although there is nothing to commit
+    bool has_coordinator;      // its writers have one, which takes no batch snapshots
+    bool keeps_stale_files;    // its commit also has the files of finished writers that ran again
     const char *upsert;        // the connector that a table with a repeatable primary key has
+    const char *refines;       // the other connectors for which a record or a user can take it
     const char *commit_option; // SQL commits in that way only if this option is true
     int64_t transaction_timeout_ns; // after which uncommitted rows expire by default; 0: never
     const struct flink_defect *loses_commit; // on which releases it commits nothing; may be NULL
@@ -92,6 +98,10 @@ const struct scenario_connector *scenario_connectors_find_sql(const char *identi
 const struct scenario_connector *scenario_connectors_find_committer(const char *text);
 // Whether the rows of a sink become visible all at once, in a commit that its job cannot repeat.
 bool scenario_connector_commits_once(const struct scenario_connector *connector);
+// Whether a subtask of a committer makes the rows of its own writers visible.
+bool scenario_connector_has_committer(const struct scenario_connector *connector);
+// Whether a rerun of its writers or its committer can add rows that are already there.
+bool scenario_connector_can_duplicate(const struct scenario_connector *connector);
 // The kind of a connector's source if its `source_option` has this value, which may be NULL.
 enum scenario_source_kind scenario_connector_source(const struct scenario_connector *connector,
                                                     const char *option_value);

@@ -20,15 +20,6 @@ static struct config_workload operator_workload(const struct config_document *do
         .namespace_name = config_metadata_text(document, map, "namespace")};
 }
 
-const char *config_version_text(struct config_reader *reader, const char *version)
-{
-    char *text = scenario_copy_text(reader->memory, version[0] == 'v' ? version + 1 : version);
-    for (char *at = strchr(text, '_'); at != NULL; at = strchr(at, '_')) {
-        *at = '.';
-    }
-    return text;
-}
-
 // The cluster that a session job is sent to, where the file describes it.
 static uint32_t session_of(const struct config_reader *reader, const char *name)
 {
@@ -67,17 +58,86 @@ static void settings_read(struct config_reader *reader, uint32_t cluster,
 }
 
 // The operator lays jobManager.podTemplate over the podTemplate of all pods.
-static enum config_namespace process_namespace(const struct config_document *document,
-                                               uint32_t spec)
+static void process_namespace_read(struct config_reader *reader, struct config *config,
+                                   const struct config_document *document, uint32_t spec)
 {
+    static const char key[] = "shareProcessNamespace";
     const uint32_t owners[] = {spec, config_node_value(document, spec, "jobManager")};
-    enum config_namespace found = CONFIG_NAMESPACE_UNSET;
     for (size_t i = 0; i < sizeof(owners) / sizeof(owners[0]); i++) {
         uint32_t pod = config_node_field(document, owners[i], "podTemplate", "spec");
-        found =
-            config_namespace_of(config_node_text(document, pod, "shareProcessNamespace"), found);
+        const char *text = config_node_text(document, pod, key);
+        if (text[0] != '\0') {
+            config->process_namespace = config_namespace_of(text, CONFIG_NAMESPACE_UNSET);
+            config->namespace_place =
+                (struct config_place){reader->file->path, config_node_key_line(document, pod, key)};
+        }
     }
-    return found;
+}
+
+static void image_read(struct config_reader *reader, struct config *config,
+                       const struct config_document *document, uint32_t map, const char *origin)
+{
+    const char *image = config_node_text(document, map, "image");
+    if (image[0] != '\0') {
+        config_release_add(reader, config, config_release_of_image(reader, image, origin),
+                           config_node_key_line(document, map, "image"));
+    }
+}
+
+static void pod_template_read(struct config_reader *reader, struct config *config,
+                              const struct config_document *document, uint32_t owner,
+                              const char *origin)
+{
+    const uint32_t pod = config_node_field(document, owner, "podTemplate", "spec");
+    const uint32_t list = config_node_value(document, pod, "containers");
+    const struct config_node *containers = list != UINT32_MAX ? &document->nodes[list] : NULL;
+    for (uint32_t i = 0;
+         containers != NULL && containers->kind == CONFIG_NODE_LIST && i < containers->n; i++) {
+        const char *name = config_node_text(document, containers->items[i], "name");
+        if (strcmp(name, CONFIG_MAIN_CONTAINER) == 0) {
+            image_read(reader, config, document, containers->items[i], origin);
+        }
+    }
+}
+
+static void releases_read(struct config_reader *reader, struct config *config,
+                          const struct config_document *document, uint32_t spec)
+{
+    const char *version = config_node_text(document, spec, CONFIG_VERSION_ORIGIN);
+    const uint32_t job = config_node_value(document, spec, "job");
+    const char *jar = config_node_text(document, job, "jarURI");
+    if (version[0] != '\0') {
+        config_release_add(reader, config, config_release_of_version(reader, version),
+                           config_node_key_line(document, spec, CONFIG_VERSION_ORIGIN));
+    }
+    if (jar[0] != '\0') {
+        config_release_add(reader, config, config_release_of_jar(reader, "jarURI", jar),
+                           config_node_key_line(document, job, "jarURI"));
+    }
+    image_read(reader, config, document, spec, CONFIG_IMAGE_ORIGIN);
+    pod_template_read(reader, config, document, spec, "podTemplate");
+    pod_template_read(reader, config, document, config_node_value(document, spec, "jobManager"),
+                      "jobManager.podTemplate");
+    pod_template_read(reader, config, document, config_node_value(document, spec, "taskManager"),
+                      "taskManager.podTemplate");
+}
+
+void config_replicas_read(struct config_reader *reader, struct config *config,
+                          const struct config_document *document, uint32_t spec)
+{
+    const uint32_t masters = config_node_field(document, spec, "jobManager", "replicas");
+    const uint32_t workers = config_node_field(document, spec, "taskManager", "replicas");
+    if (masters != UINT32_MAX) {
+        config->masters = config_count(document->nodes[masters].text, config->masters);
+        config->masters_place =
+            (struct config_place){reader->file->path, document->nodes[masters].line};
+        config->has_default_masters = false;
+    }
+    if (workers != UINT32_MAX) {
+        config->workers = config_count(document->nodes[workers].text, 0);
+        config->workers_place =
+            (struct config_place){reader->file->path, document->nodes[workers].line};
+    }
 }
 
 static void field_add(struct config_reader *reader, uint32_t cluster, uint32_t block,
@@ -253,18 +313,14 @@ bool config_deployment_read(struct config_reader *reader, const struct config_do
         cluster = config_cluster_add(reader, config_metadata_text(document, map, "name"),
                                      document->nodes[map].line);
         struct config *config = &reader->clusters[cluster].config;
-        uint32_t master = config_node_value(document, spec, "jobManager");
-        const char *replicas = config_node_text(document, master, "replicas");
         config->kubernetes_hint = CONFIG_HINT_MANIFEST;
         config->jobmanager = config->taskmanager = operator_workload(document, map, spec);
-        config->version =
-            config_version_text(reader, config_node_text(document, spec, "flinkVersion"));
-        config_set_image(reader->memory, config, config_node_text(document, spec, "image"));
         const uint32_t job = config_node_value(document, spec, "job");
-        config_version_from_jar(reader->memory, config, "jarURI",
-                                config_node_text(document, job, "jarURI"));
-        config->masters = config_count(replicas, 1);
-        config->has_default_masters = replicas[0] == '\0';
+        releases_read(reader, config, document, spec);
+        config->masters = 1;
+        config->masters_place = (struct config_place){reader->file->path, config->line};
+        config->has_default_masters = true;
+        config_replicas_read(reader, config, document, spec);
         config->is_fragment = session_job;
         config->session = session_job ? config_node_text(document, spec, "deploymentName") : NULL;
         const char *upgrade = config_node_text(document, job, "upgradeMode");
@@ -286,7 +342,7 @@ bool config_deployment_read(struct config_reader *reader, const struct config_do
                         reader->clusters[cluster].config.name);
     }
     if (!session_job) {
-        reader->clusters[cluster].config.process_namespace = process_namespace(document, spec);
+        process_namespace_read(reader, &reader->clusters[cluster].config, document, spec);
     }
     uint32_t block = reader->clusters[cluster].config.n_blocks;
     settings_read(reader, cluster, document, spec, path, session_job);

@@ -71,22 +71,33 @@ static void follow_docker(struct config *config, const struct config_command *co
                                     .reason = "The container has no restart policy",
                                     .remedy = "Add --restart on-failure to docker run."};
     }
-    config->masters += is_container ? 1 : 0;
+    if (is_container) {
+        config->masters++;
+        config->masters_place.line = command->words[0].line;
+    }
 }
 
 // The program's folder, as in /opt/flink-1.20.1/bin/flink, or the image of its container.
-static void follow_version(struct config_reader *reader, struct config *config,
-                           const struct config_command *command)
+static void follow_release(struct config_reader *reader, struct config *config,
+                           const struct config_command *command, enum config_role role)
 {
+    const bool is_cluster = role == CONFIG_MASTER || role == CONFIG_WORKERS;
+    const char *origin = role == CONFIG_MASTER ? "the JobManager's command"
+                         : is_cluster          ? "the TaskManagers' command"
+                                               : "the client's command";
     for (uint32_t i = command->start > 2 ? command->start - 2 : 0; i < command->start; i++) {
         const char *word = command->words[i].text;
         const char *folder = strstr(word, "flink-");
         const char *version = folder != NULL ? folder + strlen("flink-") : NULL;
         size_t size = version != NULL ? strspn(version, "0123456789.") : 0;
-        if (size > 2 && version[1] == '.' && version[size] == '/' && config->version[0] == '\0') {
-            config->version = scenario_copy(reader->memory, version, size);
+        struct config_release release = config_release_of_image(reader, word, origin);
+        if (size > 2 && version[1] == '.' && version[size] == '/') {
+            release.text = scenario_copy(reader->memory, version, size);
         }
-        config_version_from_image(reader->memory, config, word);
+        release.weight = is_cluster ? release.weight : CONFIG_RELEASE_CLIENT;
+        if (release.text[0] != '\0') {
+            config_release_add(reader, config, release, command->words[i].line);
+        }
     }
 }
 
@@ -102,7 +113,7 @@ static void read_command(struct script *script, uint32_t cluster,
                             &command->words[i]);
         }
     }
-    follow_version(reader, &reader->clusters[cluster].config, command);
+    follow_release(reader, &reader->clusters[cluster].config, command, role);
     if (role == CONFIG_MASTER) {
         follow_docker(&reader->clusters[cluster].config, command);
     }

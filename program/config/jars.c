@@ -24,17 +24,22 @@ static bool take_number(const char **at, char separator, unsigned *number)
     return true;
 }
 
+static unsigned older_of(unsigned known, unsigned version)
+{
+    return known == 0 || version < known ? version : known;
+}
+
 // Flink's version comes first, as in iceberg-flink-runtime-1.20-1.7.2.jar.
-void config_note_iceberg_jars(const char *paths, unsigned *oldest)
+void config_note_iceberg_jars(const char *paths, struct config_iceberg *oldest)
 {
     for (const char *at = strstr(paths, ICEBERG_JAR); at != NULL; at = strstr(at, ICEBERG_JAR)) {
-        unsigned flink = 0, major = 0, minor = 0;
+        unsigned flink_major = 0, flink_minor = 0, major = 0, minor = 0;
         at += strlen(ICEBERG_JAR);
         at += util_starts_with(at, "runtime-") ? strlen("runtime-") : 0;
-        if (take_number(&at, '.', &flink) && take_number(&at, '-', &flink) &&
+        if (take_number(&at, '.', &flink_major) && take_number(&at, '-', &flink_minor) &&
             take_number(&at, '.', &major) && take_number(&at, '.', &minor)) {
-            unsigned version = major * 100 + minor;
-            *oldest = *oldest == 0 || version < *oldest ? version : *oldest;
+            oldest->version = older_of(oldest->version, major * 100 + minor);
+            oldest->module = older_of(oldest->module, flink_major * 100 + flink_minor);
         }
     }
 }
@@ -51,9 +56,9 @@ unsigned config_version_number(const char *text)
     return size == 0 || take_number(&at, at[size], &minor) ? major * 100 + minor : 0;
 }
 
-unsigned config_iceberg_version(const struct config *config)
+static struct config_iceberg find_iceberg(const struct config *config)
 {
-    unsigned oldest = config->script.iceberg_version;
+    struct config_iceberg oldest = config->script.iceberg;
     for (uint32_t i = 0; i < config->n_settings; i++) {
         const struct config_setting *setting = &config->settings[i];
         if (!setting->overridden && config_is_one_of(setting->key, JAR_KEYS)) {
@@ -61,4 +66,14 @@ unsigned config_iceberg_version(const struct config *config)
         }
     }
     return oldest;
+}
+
+unsigned config_iceberg_version(const struct config *config)
+{
+    return find_iceberg(config).version;
+}
+
+bool config_avoids_defect(const struct config *config, const struct flink_defect *defect)
+{
+    return defect->iceberg_module != 0 && find_iceberg(config).module >= defect->iceberg_module;
 }

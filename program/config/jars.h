@@ -4,8 +4,9 @@
 #ifndef RECOUP_CONFIG_JARS_H
 #define RECOUP_CONFIG_JARS_H
 
-// Lowers `oldest` (major * 100 + minor; 0: none so far) to the version of each Iceberg JAR in a
-// text.
-void config_note_iceberg_jars(const char *paths, unsigned *oldest);
+#include "config/config.h"
+
+// Lowers `oldest` to the versions of each Iceberg JAR in a text.
+void config_note_iceberg_jars(const char *paths, struct config_iceberg *oldest);
 
 #endif

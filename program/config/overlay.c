@@ -171,6 +171,22 @@ static struct config renumbered(struct scenario_memory *memory, const struct con
     return result;
 }
 
+static void merge_pods(struct config *all, const struct config *over)
+{
+    if (over->masters != 0 && (!over->has_default_masters || all->masters == 0)) {
+        all->masters = over->masters;
+        all->masters_place = over->masters_place;
+    }
+    if (over->workers != 0 && (!over->has_default_workers || all->workers == 0)) {
+        all->workers = over->workers;
+        all->workers_place = over->workers_place;
+    }
+    if (over->process_namespace != CONFIG_NAMESPACE_UNSET) {
+        all->process_namespace = over->process_namespace;
+        all->namespace_place = over->namespace_place;
+    }
+}
+
 struct config config_merge(struct scenario_memory *memory, const struct config *under,
                            const struct config *over)
 {
@@ -184,17 +200,14 @@ struct config config_merge(struct scenario_memory *memory, const struct config *
     all.allowances = joined(memory, under->allowances, under->n_allowances, over->allowances,
                             over->n_allowances, sizeof(*all.allowances));
     all.n_allowances += over->n_allowances;
-    config_merge_versions(memory, &all, under, over);
+    config_merge_releases(memory, &all, under, over);
     // A patch without a job does not turn an application into a session.
     if (under->mode == CONFIG_MODE_UNKNOWN || over->mode == CONFIG_MODE_APPLICATION ||
         (over->mode != CONFIG_MODE_UNKNOWN &&
          config_find(over, CONFIG_ALL, CONFIG_TARGET) != NULL)) {
         all.mode = over->mode;
     }
-    all.masters = over->masters != 0 && !over->has_default_masters ? over->masters : under->masters;
-    if (over->process_namespace != CONFIG_NAMESPACE_UNSET) {
-        all.process_namespace = over->process_namespace;
-    }
+    merge_pods(&all, over);
     if (over->restart.kind != CONFIG_RESTART_UNKNOWN &&
         (!over->restart.is_default || under->restart.kind == CONFIG_RESTART_UNKNOWN)) {
         all.restart = over->restart;
@@ -263,6 +276,7 @@ static struct config part_for(struct scenario_memory *memory, const struct confi
     }
     part.blocks = blocks;
     part.settings = settings;
+    part.releases = config_releases_for(memory, under, over);
     return part;
 }
 

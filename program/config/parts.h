@@ -160,20 +160,41 @@ void config_setting_add(struct config_reader *reader, uint32_t cluster,
                         const struct config_setting *setting);
 // Records that an overlay removes `key`.
 void config_key_remove(struct config_reader *reader, uint32_t cluster, const char *key);
-// "1.20" for "v1_20".
-const char *config_version_text(struct config_reader *reader, const char *version);
-// Takes the version from an image such as flink:1.20.1, unless the configuration has another.
-void config_version_from_image(struct scenario_memory *memory, struct config *config,
-                               const char *image);
-// The same for a JAR of the distribution, such as flink-dist-1.20.1.jar, in the value of `key`.
-void config_version_from_jar(struct scenario_memory *memory, struct config *config, const char *key,
-                             const char *paths);
-// Sets the image of an operator's cluster, which may be "". Only the patch number comes from it,
-// because the operator goes by flinkVersion.
-void config_set_image(struct scenario_memory *memory, struct config *config, const char *image);
-// Gives a merged configuration the version and image of its two layers.
-void config_merge_versions(struct scenario_memory *memory, struct config *all,
+
+#define CONFIG_VERSION_ORIGIN "flinkVersion"
+#define CONFIG_DOCKERFILE_UNREAD                                                                   \
+    "Recoup does not read a Dockerfile; state the image's release with the scenario "              \
+    "key " FLINK_RELEASE_KEY ", and its connector with the stage's `sink`"
+#define CONFIG_IMAGE_ORIGIN "image"
+#define CONFIG_CONTAINER_ORIGIN "the image of " // followed by the name of a container or service
+#define CONFIG_MAIN_CONTAINER "flink-main-container"
+// Reads the replicas of the JobManagers and TaskManagers from the spec of a FlinkDeployment.
+void config_replicas_read(struct config_reader *reader, struct config *config,
+                          const struct config_document *document, uint32_t spec);
+// The release of a flinkVersion such as "v1_20".
+struct config_release config_release_of_version(struct config_reader *reader, const char *version);
+// The release of an image such as flink:1.20.1. An image that begins with a colon is only a tag.
+struct config_release config_release_of_image(struct config_reader *reader, const char *image,
+                                              const char *origin);
+// The release of a JAR of the distribution, such as flink-dist-1.20.1.jar, in the value of `key`.
+struct config_release config_release_of_jar(struct config_reader *reader, const char *key,
+                                            const char *paths);
+// The origin of the image at a path of a manifest, of values or of a JSON patch. Returns NULL if no
+// process of Flink runs that image.
+const char *config_image_origin(struct config_reader *reader, const char *path);
+// Adds a release that a line of the reader's file shows.
+void config_release_add(struct config_reader *reader, struct config *config,
+                        struct config_release release, uint32_t line);
+// Sets `version`, `release` and `other_release` from the list.
+void config_settle_release(struct config *config);
+// The releases of an overlay, without the images of the other clusters in the file of `under`.
+const struct config_release *config_releases_for(struct scenario_memory *memory,
+                                                 const struct config *under,
+                                                 const struct config *over);
+// Gives a configuration, whose settings are merged, the releases of its two layers.
+void config_merge_releases(struct scenario_memory *memory, struct config *all,
                            const struct config *under, const struct config *over);
+
 // The number of the process with this role and name, or else the next free one.
 uint32_t config_process_number(const struct config *config, enum config_role role,
                                const struct config_process *process, bool *is_new);

@@ -22,6 +22,30 @@ static const char *unescaped(struct config_reader *reader, const char *text)
     return key;
 }
 
+// Reads a change outside the options.
+static void field_read(struct config_reader *reader, struct config *config, const char *path,
+                       const char *value, uint32_t line)
+{
+    const struct config_place place = {reader->file->path, line};
+    const char *origin = util_ends_with(path, "/image") ? config_image_origin(reader, path) : NULL;
+    if (util_ends_with(path, "/" CONFIG_VERSION_ORIGIN)) {
+        config_release_add(reader, config, config_release_of_version(reader, value), line);
+    } else if (origin != NULL) {
+        origin = util_starts_with(origin, "containers.") ? CONFIG_CONTAINER_ORIGIN : origin;
+        config_release_add(reader, config, config_release_of_image(reader, value, origin), line);
+    } else if (util_ends_with(path, "/jobManager/replicas")) {
+        config->masters = config_count(value, 0);
+        config->masters_place = place;
+    } else if (util_ends_with(path, "/taskManager/replicas")) {
+        config->workers = config_count(value, 0);
+        config->workers_place = place;
+    } else if (util_ends_with(path, "/podTemplate/spec/shareProcessNamespace") &&
+               strstr(path, "/taskManager/") == NULL) {
+        config->process_namespace = config_namespace_of(value, CONFIG_NAMESPACE_OWN);
+        config->namespace_place = place;
+    }
+}
+
 static void change_read(struct config_reader *reader, const struct config_document *document,
                         uint32_t change, uint32_t cluster, uint32_t block)
 {
@@ -33,18 +57,8 @@ static void change_read(struct config_reader *reader, const struct config_docume
     if (strcmp(operation, "test") == 0) {
         return;
     }
-    if (util_ends_with(path, "/flinkVersion")) {
-        to->config.version =
-            config_version_text(reader, config_node_text(document, change, "value"));
-    } else if (strcmp(path, "/spec/image") == 0) {
-        config_set_image(reader->memory, &to->config, config_node_text(document, change, "value"));
-    } else if (util_ends_with(path, "/jobManager/replicas")) {
-        to->config.masters = config_count(config_node_text(document, change, "value"), 0);
-    } else if (util_ends_with(path, "/podTemplate/spec/shareProcessNamespace") &&
-               strstr(path, "/taskManager/") == NULL) {
-        to->config.process_namespace =
-            config_namespace_of(config_node_text(document, change, "value"), CONFIG_NAMESPACE_OWN);
-    }
+    field_read(reader, &to->config, path, config_node_text(document, change, "value"),
+               document->nodes[change].line);
     if (place == NULL) {
         return;
     }

@@ -30,20 +30,23 @@ static const struct sign {
     {"kubernetes.cluster-id", "", CONFIG_PLATFORM_KUBERNETES, EVIDENCE_OPTION},
 };
 
-static bool shows(const struct config *config, const struct sign *sign)
+// Returns the setting that has the sign, or NULL.
+static const struct config_setting *find_sign(const struct config *config, const struct sign *sign)
 {
     size_t size = strlen(sign->key) + (util_ends_with(sign->key, ".") ? 0 : 1);
     for (uint32_t i = 0; i < config->n_settings; i++) {
         const struct config_setting *setting = &config->settings[i];
         if (!setting->overridden && strncmp(setting->key, sign->key, size) == 0 &&
             util_starts_with(setting->value, sign->value_prefix)) {
-            return true;
+            return setting;
         }
     }
-    return false;
+    return NULL;
 }
 
-static enum evidence evidence_for(const struct config *config, enum config_platform platform)
+// `setting` may be NULL. Otherwise it receives the evidence, if that is an option.
+static enum evidence evidence_for(const struct config *config, enum config_platform platform,
+                                  const struct config_setting **setting)
 {
     enum evidence found = EVIDENCE_NONE;
     if (platform == CONFIG_PLATFORM_COMPOSE && config->jobmanager.kind == CONFIG_WORKLOAD_SERVICE) {
@@ -54,12 +57,23 @@ static enum evidence evidence_for(const struct config *config, enum config_platf
             config->kubernetes_hint == CONFIG_HINT_MANIFEST ? EVIDENCE_DEPLOYMENT : EVIDENCE_WORDS;
     }
     for (size_t i = 0; i < sizeof(signs) / sizeof(signs[0]); i++) {
-        if (signs[i].platform == platform && signs[i].evidence > found &&
-            shows(config, &signs[i])) {
-            found = signs[i].evidence;
+        const bool is_stronger = signs[i].platform == platform && signs[i].evidence > found;
+        const struct config_setting *sign = is_stronger ? find_sign(config, &signs[i]) : NULL;
+        found = sign != NULL ? signs[i].evidence : found;
+        if (sign != NULL && setting != NULL) {
+            *setting = sign;
         }
     }
     return found;
+}
+
+bool config_shows_platform(const struct config *config, struct config_place *place)
+{
+    const struct config_setting *setting = NULL;
+    const enum evidence evidence = evidence_for(config, config_platform(config), &setting);
+    *place = setting != NULL ? config_place_of(config, setting)
+                             : (struct config_place){config->path, config->line};
+    return evidence >= EVIDENCE_DEPLOYMENT;
 }
 
 enum config_platform config_platform(const struct config *config)
@@ -67,7 +81,7 @@ enum config_platform config_platform(const struct config *config)
     enum config_platform best = CONFIG_PLATFORM_UNKNOWN;
     enum evidence strongest = EVIDENCE_NONE;
     for (enum config_platform p = CONFIG_PLATFORM_COMPOSE; p < CONFIG_PLATFORMS; p++) {
-        enum evidence evidence = evidence_for(config, p);
+        enum evidence evidence = evidence_for(config, p, NULL);
         if (evidence > strongest) {
             best = p;
             strongest = evidence;
@@ -91,7 +105,7 @@ bool config_is_for_kubernetes(const struct config *config)
 
 bool config_is_native_kubernetes(const struct config *config)
 {
-    return evidence_for(config, CONFIG_PLATFORM_KUBERNETES) == EVIDENCE_TARGET;
+    return evidence_for(config, CONFIG_PLATFORM_KUBERNETES, NULL) == EVIDENCE_TARGET;
 }
 
 bool config_fixes_job_id(const struct config *config)

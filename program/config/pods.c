@@ -16,6 +16,8 @@ struct process {
     enum config_role role;
     bool application; // it runs one job
     uint32_t replicas;
+    bool has_default_replicas;
+    struct config_place place; // of its service or object
     bool kubernetes;
     bool has_read_only_config; // it cannot write to its configuration directory
     bool has_unread_options;
@@ -435,8 +437,42 @@ static void follow_master(struct config *config, const struct process *process)
     }
     config->mode = process->application ? CONFIG_MODE_APPLICATION : CONFIG_MODE_SESSION;
     config->masters = process->replicas + (is_another ? config->masters : 0);
+    config->masters_place = config->namespace_place = process->place;
     config->process_namespace = process->process_namespace;
     config->restart = process->restart;
+}
+
+static void follow_workers(struct config *config, const struct process *process)
+{
+    const bool is_another = config->taskmanager.kind != CONFIG_WORKLOAD_NONE &&
+                            strcmp(config->taskmanager.name, process->workload.name) != 0;
+    if (config->workers == 0 || config_command_role(&process->command) == CONFIG_WORKERS) {
+        config->workers = process->replicas + (is_another ? config->workers : 0);
+        config->has_default_workers = process->has_default_replicas;
+        config->workers_place = process->place;
+    }
+}
+
+static void image_read(struct config_reader *reader, struct config *config,
+                       const struct config_document *document, uint32_t map,
+                       const struct process *process)
+{
+    const char *image = config_node_text(document, map, "image");
+    struct config_release release = config_release_of_image(
+        reader, image, scenario_print(reader->memory, CONFIG_CONTAINER_ORIGIN "%s", process->name));
+    // An overlay need not repeat the command that shows the role.
+    if (process->role == CONFIG_CLIENT || (process->role == CONFIG_ALL && !reader->is_layer) ||
+        (process->role == CONFIG_ALL && process->has_command)) {
+        release.weight = CONFIG_RELEASE_CLIENT;
+    }
+    if (image[0] != '\0') {
+        config_release_add(reader, config, release, config_node_key_line(document, map, "image"));
+    }
+    if (process->role == CONFIG_MASTER && release.text[0] == '\0' &&
+        config_node_value(document, map, "build") != UINT32_MAX) {
+        config_complain(reader, false, config_node_key_line(document, map, "build"), 1,
+                        CONFIG_DOCKERFILE_UNREAD);
+    }
 }
 
 // `has_options` tells that the process has a file or a variable of its own.
@@ -523,6 +559,12 @@ static void process_read(struct config_reader *reader, const struct config_docum
     process->has_command = words.n > 0;
     if (process->role == CONFIG_ALL && !has(image, "flink") && !deploys_cluster(process)) {
         check_override(reader, document, map, process);
+        // Its image can replace one of Flink in the file below.
+        if (reader->is_layer && reader->n_clusters <= 1 && reader->members.n_clusters <= 1 &&
+            image[0] != '\0' && !process->has_command) {
+            const uint32_t cluster = cluster_of(reader, document, map, process);
+            image_read(reader, &reader->clusters[cluster].config, document, map, process);
+        }
         return;
     }
     uint32_t cluster = cluster_of(reader, document, map, process);
@@ -535,13 +577,15 @@ static void process_read(struct config_reader *reader, const struct config_docum
     }
     if (process->role == CONFIG_MASTER) {
         follow_master(config, process);
+    } else if (process->role == CONFIG_WORKERS) {
+        follow_workers(config, process);
     }
     if (process->role == CONFIG_MASTER || process->role == CONFIG_WORKERS) {
         config_workload_add(process->role == CONFIG_MASTER ? &config->jobmanager
                                                            : &config->taskmanager,
                             &process->workload, has(image, "flink"));
     }
-    config_version_from_image(reader->memory, config, image);
+    image_read(reader, config, document, map, process);
     options_read(reader, cluster, document, map, process);
 }
 
@@ -551,6 +595,7 @@ static void services_read(struct config_reader *reader, const struct config_docu
     const struct config_node *map = &document->nodes[services];
     for (uint32_t i = 0; i + 1 < map->n; i += 2) {
         const char *name = document->nodes[map->items[i]].text;
+        const uint32_t line = document->nodes[map->items[i]].line;
         uint32_t deploy = config_node_value(document, map->items[i + 1], "deploy");
         const char *scale = config_node_text(document, map->items[i + 1], "scale");
         if (scale[0] == '\0') {
@@ -560,6 +605,8 @@ static void services_read(struct config_reader *reader, const struct config_docu
                                   .object_kind = "",
                                   .path = scenario_print(reader->memory, "services.%s", name),
                                   .replicas = config_count(scale, 1),
+                                  .has_default_replicas = scale[0] == '\0',
+                                  .place = {reader->file->path, line},
                                   .restart =
                                       config_restart_of_service(document, map->items[i + 1])};
         process.workload = (struct config_workload){
@@ -586,6 +633,8 @@ static void containers_read(struct config_reader *reader, const struct config_do
                                   .object_kind = config_node_text(document, object, "kind"),
                                   .path = scenario_print(reader->memory, "containers.%s", name),
                                   .replicas = config_count(replicas, 1),
+                                  .has_default_replicas = replicas[0] == '\0',
+                                  .place = {reader->file->path, document->nodes[object].line},
                                   .kubernetes = true,
                                   .pod = pod,
                                   .restart = config_restart_of_pod(document, object)};

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What a file is, and the clusters that it describes.
+#define _POSIX_C_SOURCE 200809L
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "config/command.h"
 #include "util/date.h"
@@ -331,6 +333,17 @@ bool config_allowance_holds(const struct config_allowance *comment, const char *
            (today == NULL || strcmp(comment->until, today) >= 0);
 }
 
+bool config_allows(const struct config *config, const char *rule, const char *today)
+{
+    for (uint32_t i = 0; i < config->n_allowances; i++) {
+        if (strcasecmp(config->allowances[i].rule, rule) == 0 &&
+            config_allowance_holds(&config->allowances[i], today)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void config_add_allowances(struct config *config, struct scenario_memory *memory, const char *path,
                            const char *text, size_t size)
 {
@@ -390,21 +403,29 @@ static void complete(struct config *config)
     }
     if (config->masters == 0 && replicas != NULL) {
         config->masters = config_count(replicas->value, 0);
+        config->masters_place = config_place_of(config, replicas);
     }
 }
 
-static void version_from_options(struct config_reader *reader, struct config *config)
+static void release_from_options(struct config_reader *reader, struct config *config)
 {
-    static const char *const keys[] = {"kubernetes.container.image.ref",
-                                       "kubernetes.container.image"};
-    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
-        const struct config_setting *image = config_find(config, CONFIG_MASTER, keys[i]);
-        config_version_from_image(reader->memory, config, image != NULL ? image->value : "");
-    }
     for (uint32_t i = 0; i < config->n_settings; i++) {
-        config_version_from_jar(reader->memory, config, config->settings[i].key,
-                                config->settings[i].value);
+        const struct config_setting *setting = &config->settings[i];
+        const bool is_image = config_is_one_of(
+            setting->key, "kubernetes.container.image.ref kubernetes.container.image");
+        struct config_release release =
+            is_image ? config_release_of_image(reader, setting->value, CONFIG_IMAGE_ORIGIN)
+                     : config_release_of_jar(reader, setting->key, setting->value);
+        release.option_value = setting->value;
+        // The options of a running cluster do not contradict a later overlay.
+        if (config->blocks[setting->block].wrapper == CONFIG_WRAPPER_ANSWER) {
+            release.weight = CONFIG_RELEASE_GUESS;
+        }
+        if (!setting->overridden && (is_image || release.text[0] != '\0')) {
+            config_release_add(reader, config, release, setting->line);
+        }
     }
+    config_settle_release(config);
 }
 
 // config.sh joins the default and the other JVM options, and removes a double quote from either
@@ -454,9 +475,10 @@ static void publish(struct config_reader *reader)
         configs[i].unread_sql = reader->unread_sql;
         configs[i].is_unnamed = configs[i].name[0] == '\0';
         config_mark_equal_processes(reader->memory, &configs[i], reader->clusters[i].blocks);
+        configs[i].masters_place.path = reader->file->path;
         complete(&configs[i]);
         check_jvm_quotes(reader, &configs[i]);
-        version_from_options(reader, &configs[i]);
+        release_from_options(reader, &configs[i]);
         if (configs[i].name[0] == '\0' && reader->n_clusters > 1) {
             configs[i].name = scenario_print(reader->memory, "%u", (unsigned)i + 1);
         }
@@ -496,6 +518,14 @@ static bool is_log(const char *text)
     return false;
 }
 
+static bool is_dockerfile(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    const char *name = slash != NULL ? slash + 1 : path;
+    return util_starts_with(name, "Dockerfile") || util_starts_with(name, "Containerfile") ||
+           util_ends_with(name, ".Dockerfile") || util_ends_with(name, ".dockerfile");
+}
+
 // Reports a file that has given no options, and what a shell script has besides its options.
 static void report_unread(struct config_reader *reader)
 {
@@ -505,7 +535,9 @@ static void report_unread(struct config_reader *reader)
     }
     bool is_empty = reader->n_errors == 0 &&
                     (reader->is_layer ? reader->n_clusters == 0 : !any_is_flink(reader));
-    if (is_empty && (is_shell || reader->unread_sql.place.line != 0)) {
+    if (is_empty && is_dockerfile(reader->file->path)) {
+        config_complain(reader, !reader->is_layer, 0, 0, CONFIG_DOCKERFILE_UNREAD);
+    } else if (is_empty && (is_shell || reader->unread_sql.place.line != 0)) {
         config_complain(reader, !reader->is_layer, 1, 1, SHELL_UNREAD);
     } else if (is_empty) {
         config_complain(reader, !reader->is_layer, 0, 0,

@@ -9,8 +9,9 @@
 #define DIGITS "0123456789"
 
 const struct flink_defect flink_skips_final_commit = {
-    .releases = "Flink 1.19.3 and 1.20.2",
-    .ranges = {{{119, 3}, {119, 3}}, {{120, 2}, {120, 2}}}};
+    .releases = "Flink 1.19.3, 1.20.2 and 2.1.0",
+    .ranges = {{{119, 3}, {119, 3}}, {{120, 2}, {120, 2}}, {{201, 0}, {201, 0}}},
+    .iceberg_module = 201};
 
 const struct flink_defect flink_aborts_transactions = {
     .releases = "Flink 1.x", .ranges = {{{100, 0}, {199, FLINK_ANY_PATCH}}}};
@@ -49,11 +50,22 @@ bool flink_release_is_exact(const char *text)
            patch[strspn(patch, DIGITS)] == '\0';
 }
 
-bool flink_release_refines(const char *text, const char *minor)
+bool flink_release_refines(const char *text, const char *coarse)
 {
     const struct flink_release fine = flink_release_read(text);
-    const struct flink_release coarse = flink_release_read(minor);
-    return fine.version == coarse.version && fine.patch >= 0 && coarse.patch < 0;
+    const struct flink_release other = flink_release_read(coarse);
+    if (strchr(coarse, '.') == NULL) {
+        return strchr(text, '.') != NULL && fine.version / 100 == other.version / 100;
+    }
+    return fine.version == other.version && fine.patch >= 0 && other.patch < 0;
+}
+
+bool flink_releases_agree(const char *a, const char *b)
+{
+    const struct flink_release first = flink_release_read(a);
+    const struct flink_release second = flink_release_read(b);
+    return (first.version == second.version && first.patch == second.patch) ||
+           flink_release_refines(a, b) || flink_release_refines(b, a);
 }
 
 static unsigned rank_of(unsigned version, int patch)

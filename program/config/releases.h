@@ -22,7 +22,8 @@ struct flink_release_range {
 
 struct flink_defect {
     const char *releases; // in words
-    struct flink_release_range ranges[2];
+    struct flink_release_range ranges[3];
+    unsigned iceberg_module; // Iceberg's modules from this Flink version on avoid it; 0: none does
 };
 
 enum flink_exposure {
@@ -42,8 +43,10 @@ extern const struct flink_defect flink_spreads_forward_rows;
 struct flink_release flink_release_read(const char *text);
 // Whether a text is exactly a patch release, such as "1.20.2".
 bool flink_release_is_exact(const char *text);
-// Whether `text` adds a patch number to `minor`, as "1.20.2" does to "1.20".
-bool flink_release_refines(const char *text, const char *minor);
+// Whether `text` adds numbers to `coarse`, as "1.20.2" does to "1.20" and to "1".
+bool flink_release_refines(const char *text, const char *coarse);
+// Whether two texts can stand for one release.
+bool flink_releases_agree(const char *a, const char *b);
 // Whether a release has a defect.
 enum flink_exposure flink_exposure_to(const struct flink_defect *defect,
                                       struct flink_release release);

@@ -31,7 +31,7 @@ struct places {
     bool is_object;       // of Kubernetes: what it says of itself is no configuration
     uint32_t spec, spec_block; // the map that has flinkConfiguration, and the block of that
     uint32_t job;              // a map `job` with a parallelism; like `spec`, UINT32_MAX if none
-    const char *image;         // the last one of Flink; "" if none
+    struct config shown;       // only its releases, which the document's clusters then get
 };
 
 static uint32_t the_cluster(const struct places *places, uint32_t line)
@@ -270,15 +270,64 @@ static void note_fields(struct places *places, const struct config_document *doc
     } else if (strcmp(key, "job") == 0 &&
                config_count(config_node_text(document, child, "parallelism"), 0) > 0) {
         places->job = child;
-    } else if (strcmp(key, "image") == 0) {
-        const char *image = document->nodes[child].kind == CONFIG_NODE_SCALAR
-                                ? document->nodes[child].text
-                                : scenario_print(reader->memory, "%s:%s",
-                                                 config_node_text(document, child, "repository"),
-                                                 config_node_text(document, child, "tag"));
-        // An overlay may change only the tag.
-        const bool is_tag = reader->is_layer && image[0] == ':' && image[1] != '\0';
-        places->image = is_tag || strstr(image, "flink:") != NULL ? image : places->image;
+    }
+}
+
+// Whether the image at `origin` surely runs the job, and not a client or another program.
+static bool runs_job(const char *origin)
+{
+    return config_is_one_of(origin, CONFIG_IMAGE_ORIGIN " flink.image") ||
+           util_ends_with(origin, "podTemplate") || role_of_path(origin) != CONFIG_ALL;
+}
+
+static void note_image(struct places *places, const struct config_document *document,
+                       uint32_t parent, uint32_t child, const char *path)
+{
+    struct config_reader *reader = places->reader;
+    const struct config_node *node = &document->nodes[child];
+    const char *origin = config_image_origin(reader, path);
+    if (origin == NULL ||
+        (util_ends_with(origin, "podTemplate") &&
+         strcmp(config_node_text(document, parent, "name"), CONFIG_MAIN_CONTAINER) != 0)) {
+        return;
+    }
+    const char *image = node->kind == CONFIG_NODE_SCALAR
+                            ? node->text
+                            : scenario_print(reader->memory, "%s:%s",
+                                             config_node_text(document, child, "repository"),
+                                             config_node_text(document, child, "tag"));
+    struct config_release release = config_release_of_image(reader, image, origin);
+    release.weight = runs_job(origin) ? release.weight : CONFIG_RELEASE_GUESS;
+    // In an overlay, any other image replaces the one below it, and so does a tag alone.
+    if (release.is_flink_image || (reader->is_layer && strlen(image) > strlen(":"))) {
+        config_release_add(reader, &places->shown, release, node->line);
+    }
+}
+
+// An overlay can change the release or the replicas, and no option.
+static void give_to_clusters(const struct places *places, const struct config_document *document,
+                             uint32_t root, bool is_complete)
+{
+    struct config_reader *reader = places->reader;
+    const uint32_t patched = config_node_value(document, root, "spec");
+    const uint32_t spec = places->spec != UINT32_MAX ? places->spec
+                          : patched != UINT32_MAX    ? patched
+                                                     : root;
+    struct config pods = {0};
+    if (places->spec != UINT32_MAX || reader->is_layer) {
+        config_replicas_read(reader, &pods, document, spec);
+    }
+    if (reader->is_layer && (places->shown.releases != NULL || pods.masters + pods.workers > 0)) {
+        (void)the_cluster(places, document->line);
+    }
+    for (uint32_t i = places->n_before; i < reader->n_clusters; i++) {
+        struct config *config = &reader->clusters[i].config;
+        config->releases = places->shown.releases;
+        if (pods.masters + pods.workers > 0) {
+            config_replicas_read(reader, config, document, spec);
+        }
+        config->is_fragment =
+            !is_complete && config->n_blocks > 0 && !config->blocks[0].is_prefixed;
     }
 }
 
@@ -323,15 +372,12 @@ void config_values_read(struct config_reader *reader, const struct config_docume
 {
     struct frame stack[CONFIG_DEPTH_MAX];
     uint32_t depth = 1;
-    struct places places = {reader,
-                            name,
-                            reader->n_clusters,
-                            config_node_text(document, root, "apiVersion")[0] != '\0',
-                            UINT32_MAX,
-                            0,
-                            UINT32_MAX,
-                            ""};
-    const char *version = "";
+    struct places places = {.reader = reader,
+                            .name = name,
+                            .n_before = reader->n_clusters,
+                            .is_object = config_node_text(document, root, "apiVersion")[0] != '\0',
+                            .spec = UINT32_MAX,
+                            .job = UINT32_MAX};
     bool is_complete = false; // a platform's own description of a cluster
     stack[0] = (struct frame){root, 0, ""};
     while (depth > 0 && reader->visits < reader->visits_max) {
@@ -350,15 +396,24 @@ void config_values_read(struct config_reader *reader, const struct config_docume
             continue;
         }
         note_fields(&places, document, stack[depth - 1].node, child, key);
+        if (strcmp(key, "image") == 0) {
+            note_image(&places, document, stack[depth - 1].node, child, path);
+        }
         if (strcmp(key, "flinkConfiguration") == 0 &&
             empty_place_read(&places, document, stack[depth - 1].node, child, path)) {
             continue;
         }
         if (node->kind == CONFIG_NODE_SCALAR) {
-            version = strcmp(key, "flinkVersion") == 0 ? node->text : version;
+            const bool is_version = strcmp(key, CONFIG_VERSION_ORIGIN) == 0 && node->size > 0;
+            if (is_version) {
+                struct config_release release = config_release_of_version(reader, node->text);
+                // Values can describe several jobs, each with its own version.
+                release.weight = depth > 2 ? CONFIG_RELEASE_GUESS : release.weight;
+                config_release_add(reader, &places.shown, release, node->line);
+            }
             is_complete = is_complete || strcmp(node->text, "flink-conf") == 0 ||
                           (depth == 1 && util_starts_with(node->text, "Flink")) ||
-                          (places.is_object && version[0] != '\0');
+                          (places.is_object && is_version);
             text_read(&places, node, path, key);
         } else if (node->kind == CONFIG_NODE_MAP && is_place(reader, document, child) &&
                    map_read(&places, document, child, path, key)) {
@@ -368,14 +423,5 @@ void config_values_read(struct config_reader *reader, const struct config_docume
         }
     }
     fields_read(&places, document);
-    if (reader->is_layer && (version[0] != '\0' || places.image[0] != '\0')) {
-        (void)the_cluster(&places, document->line);
-    }
-    for (uint32_t i = places.n_before; i < reader->n_clusters; i++) {
-        struct config *config = &reader->clusters[i].config;
-        config->version = config_version_text(reader, version);
-        config_set_image(reader->memory, config, places.image);
-        config->is_fragment =
-            !is_complete && config->n_blocks > 0 && !config->blocks[0].is_prefixed;
-    }
+    give_to_clusters(&places, document, root, is_complete);
 }

@@ -1,21 +1,71 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Flink's version and patch release, as an image's tag or a JAR's name shows them.
+// Flink's release, from every place in the files that shows one: flinkVersion, the tags of images,
+// and the names of JARs. No place hides another. If two disagree, the configuration keeps both.
 #include <string.h>
 
 #include "config/parts.h"
 #include "util/names.h"
 
 #define VERSION_CHARACTERS "0123456789."
+#define OLDEST_USUAL_VERSION 113u // an image with a lower tag is more likely numbered by its owner
 
-void config_version_from_image(struct scenario_memory *memory, struct config *config,
-                               const char *image)
+// --- reading -------------------------------------------------------------------------------------
+
+void config_release_add(struct config_reader *reader, struct config *config,
+                        struct config_release release, uint32_t line)
 {
-    const char *tag = strstr(image, "flink:");
-    if (tag != NULL && util_starts_with(tag + strlen("flink:"), config->version)) {
-        tag += strlen("flink:");
-        config->version = scenario_copy(memory, tag, strspn(tag, VERSION_CHARACTERS));
+    struct config_release *copy = scenario_allocate(reader->memory, sizeof(*copy));
+
+    *copy = release;
+    copy->place = (struct config_place){reader->file->path, line};
+    copy->next = config->releases;
+    config->releases = copy;
+}
+
+struct config_release config_release_of_version(struct config_reader *reader, const char *version)
+{
+    char *text = scenario_copy_text(reader->memory, version[0] == 'v' ? version + 1 : version);
+
+    for (char *at = strchr(text, '_'); at != NULL; at = strchr(at, '_')) {
+        *at = '.';
     }
+    // A template is kept, so that it replaces the version of a lower layer.
+    const bool is_number = strspn(text, VERSION_CHARACTERS) > 0;
+    return (struct config_release){
+        .text = is_number ? text : "", .origin = CONFIG_VERSION_ORIGIN, .is_only_stated = true};
+}
+
+static bool is_usual_version(const char *text)
+{
+    const unsigned version = config_version_number(text);
+
+    return strcmp(text, "1") == 0 || (version >= OLDEST_USUAL_VERSION && version <= 120) ||
+           version / 100 == 2;
+}
+
+struct config_release config_release_of_image(struct config_reader *reader, const char *image,
+                                              const char *origin)
+{
+    const char *name = strstr(image, "flink:");
+    struct config_release release = {.text = "", .origin = origin, .is_tag = image[0] == ':'};
+
+    if (name == NULL && !release.is_tag) {
+        return release;
+    }
+    const char *tag = release.is_tag ? image + 1 : name + strlen("flink:");
+    const char *text = scenario_copy(reader->memory, tag, strspn(tag, VERSION_CHARACTERS));
+    const bool is_named_flink = release.is_tag || name == image || name[-1] == '/';
+
+    release.is_flink_image = !release.is_tag;
+    // The owner of an image such as etl-flink:2.1.0 may count the versions of the job.
+    if (is_usual_version(text) && (is_named_flink || config_version_number(text) < 200)) {
+        release.text = text;
+    } else if (is_usual_version(text) || is_named_flink) {
+        release.text = text;
+        release.weight = CONFIG_RELEASE_GUESS;
+    }
+    return release;
 }
 
 // A connector's JAR can be of another patch than the cluster. Those of the distribution cannot.
@@ -29,61 +79,193 @@ static const char *find_own_jar(const char *key, const char *paths)
                                                                         : "/opt/flink/opt/flink-");
 }
 
-void config_version_from_jar(struct scenario_memory *memory, struct config *config, const char *key,
-                             const char *paths)
+struct config_release config_release_of_jar(struct config_reader *reader, const char *key,
+                                            const char *paths)
 {
+    struct config_release release = {.text = "", .origin = key};
     const char *name = find_own_jar(key, paths);
     const char *end = name != NULL ? strstr(name, ".jar") : NULL;
     if (end == NULL || strcspn(name, " ,;:") < (size_t)(end - name)) {
-        return;
+        return release;
     }
     const char *start = end;
     while (start[-1] != '-') {
         start--;
     }
-    const char *release = scenario_copy(memory, start, (size_t)(end - start));
-    if (flink_release_is_exact(release) &&
-        (config->version[0] == '\0' || flink_release_refines(release, config->version))) {
-        config->version = release;
-    }
+    const char *text = scenario_copy(reader->memory, start, (size_t)(end - start));
+    release.text = flink_release_is_exact(text) ? text : "";
+    return release;
 }
 
-void config_set_image(struct scenario_memory *memory, struct config *config, const char *image)
+const char *config_image_origin(struct config_reader *reader, const char *path)
 {
-    config->image = image[0] != '\0' ? image : config->image;
-    if (config->version[0] != '\0') {
-        config_version_from_image(memory, config, image);
+    const char *pod = strstr(path, "podTemplate");
+
+    if (strstr(path, "initContainers") != NULL) {
+        return NULL;
     }
+    const size_t size = pod != NULL ? (size_t)(pod - path) + strlen("podTemplate") : strlen(path);
+    char *origin = scenario_copy(reader->memory, path, size);
+    for (char *at = strchr(origin, '/'); at != NULL; at = strchr(at, '/')) {
+        *at = '.';
+    }
+    origin += origin[0] == '.' ? 1 : 0;
+    while (util_starts_with(origin, "spec.") || util_starts_with(origin, "template.")) {
+        origin = strchr(origin, '.') + 1;
+    }
+    return origin;
 }
 
-// An image that begins with a colon is only a tag, for the repository below it.
-static const char *merge_images(struct scenario_memory *memory, const char *under, const char *over)
+// --- deciding ------------------------------------------------------------------------------------
+
+static unsigned count_defects(const struct config_release *release)
 {
-    if (over == NULL || over[0] != ':') {
-        return over != NULL ? over : under;
+    const struct flink_defect *const defects[] = {
+        &flink_skips_final_commit, &flink_aborts_transactions, &flink_spreads_forward_rows};
+    unsigned n = 0;
+
+    for (size_t i = 0; i < sizeof(defects) / sizeof(defects[0]); i++) {
+        n += flink_exposure_to(defects[i], flink_release_read(release->text));
     }
-    const char *name = under != NULL ? strstr(under, "flink:") : NULL;
-    return name != NULL ? scenario_print(memory, "%.*sflink%s", (int)(name - under), under, over)
-                        : under;
+    return n;
 }
 
-void config_merge_versions(struct scenario_memory *memory, struct config *all,
+// An image or a JAR decides which code runs, whatever flinkVersion says.
+static bool is_worse(const struct config_release *a, const struct config_release *b)
+{
+    return a->is_only_stated != b->is_only_stated ? b->is_only_stated
+                                                  : count_defects(a) >= count_defects(b);
+}
+
+// Returns the most exact release of one weight, or NULL. If two disagree, it returns the worse one,
+// and `other` receives its counterpart.
+static const struct config_release *choose(const struct config *config,
+                                           enum config_release_weight weight,
+                                           const struct config_release **other)
+{
+    const struct config_release *chosen = NULL;
+
+    for (const struct config_release *at = config->releases; at != NULL; at = at->next) {
+        if (at->weight != weight || at->text[0] == '\0' || at->is_tag) {
+            continue;
+        }
+        if (chosen == NULL || flink_release_refines(at->text, chosen->text)) {
+            chosen = at;
+        } else if (!flink_releases_agree(at->text, chosen->text)) {
+            const bool replaces = is_worse(at, chosen);
+
+            *other = replaces ? chosen : at;
+            chosen = replaces ? at : chosen;
+        }
+    }
+    return chosen;
+}
+
+void config_settle_release(struct config *config)
+{
+    const struct config_release *ignored = NULL;
+
+    config->other_release = NULL;
+    config->release = choose(config, CONFIG_RELEASE_RUNNING, &ignored);
+    if (config->release == NULL) {
+        config->release = choose(config, CONFIG_RELEASE_SHOWN, &config->other_release);
+    }
+    const struct config_release *guess = choose(config, CONFIG_RELEASE_GUESS, &ignored);
+    if (config->release == NULL ||
+        (guess != NULL && flink_release_refines(guess->text, config->release->text))) {
+        config->release = guess;
+    }
+    if (config->release == NULL) {
+        config->release = choose(config, CONFIG_RELEASE_CLIENT, &ignored);
+    }
+    config->version = config->release != NULL ? config->release->text : "";
+}
+
+// --- overlays ------------------------------------------------------------------------------------
+
+// A JSON patch does not name the containers whose image it replaces.
+static bool has_same_origin(const struct config_release *below, const struct config_release *above)
+{
+    return strcmp(below->origin, above->origin) == 0 ||
+           (strcmp(above->origin, CONFIG_CONTAINER_ORIGIN) == 0 &&
+            util_starts_with(below->origin, CONFIG_CONTAINER_ORIGIN));
+}
+
+// Returns what an overlay has in the place of a release below it, or NULL.
+static const struct config_release *find_replacement(const struct config *over,
+                                                     const struct config_release *below)
+{
+    for (const struct config_release *at = over->releases; at != NULL; at = at->next) {
+        // What runs today says nothing about the release that an overlay proposes.
+        const bool supersedes = below->weight == CONFIG_RELEASE_RUNNING &&
+                                at->weight == CONFIG_RELEASE_SHOWN && !at->is_tag &&
+                                strcmp(at->text, below->text) != 0 &&
+                                !flink_release_refines(below->text, at->text);
+        if (supersedes || has_same_origin(below, at)) {
+            return at;
+        }
+    }
+    return NULL;
+}
+
+static bool has_origin(const struct config *config, const struct config_release *release)
+{
+    const struct config_release *at = config->releases;
+
+    while (at != NULL && strcmp(at->origin, release->origin) != 0) {
+        at = at->next;
+    }
+    return at != NULL;
+}
+
+const struct config_release *config_releases_for(struct scenario_memory *memory,
+                                                 const struct config *under,
+                                                 const struct config *over)
+{
+    const struct config_release *first = NULL;
+
+    for (const struct config_release *at = over->releases; at != NULL; at = at->next) {
+        if (has_origin(under, at) || !has_origin(under->whole, at)) {
+            struct config_release *copy = scenario_allocate(memory, sizeof(*copy));
+
+            *copy = *at;
+            copy->next = first;
+            first = copy;
+        }
+    }
+    return first;
+}
+
+static bool has_setting(const struct config *config, const struct config_release *release)
+{
+    for (uint32_t i = 0; i < config->n_settings; i++) {
+        const struct config_setting *setting = &config->settings[i];
+
+        if (!setting->overridden && setting->value == release->option_value) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void config_merge_releases(struct scenario_memory *memory, struct config *all,
                            const struct config *under, const struct config *over)
 {
-    const struct flink_release below = flink_release_read(under->version);
-    const char *image = merge_images(memory, under->image, over->image);
-    const bool is_replaced = image != under->image;
-    // A patch that is only stated does not overrule the image that runs.
-    const bool keeps_patch = !is_replaced && image != NULL && below.patch >= 0 &&
-                             flink_release_read(over->version).version == below.version &&
-                             strstr(image, under->version) != NULL;
-    if (over->version[0] != '\0' && !keeps_patch &&
-        !flink_release_refines(under->version, over->version)) {
-        all->version = over->version;
-    } else if (is_replaced && below.patch >= 0) {
-        // The patch number belonged to the image that is replaced.
-        all->version = scenario_print(memory, "%u.%u", below.version / 100, below.version % 100);
+    all->releases = over->releases;
+    for (const struct config_release *below = under->releases; below != NULL; below = below->next) {
+        const struct config_release *above = find_replacement(over, below);
+        const bool is_retagged = above != NULL && above->is_tag && below->is_flink_image;
+
+        if ((above != NULL && !is_retagged) ||
+            (below->option_value != NULL && !has_setting(all, below))) {
+            continue;
+        }
+        struct config_release *copy = scenario_allocate(memory, sizeof(*copy));
+        *copy = is_retagged ? *above : *below;
+        copy->is_tag = below->is_tag;
+        copy->is_flink_image = below->is_flink_image;
+        copy->next = all->releases;
+        all->releases = copy;
     }
-    all->image = image;
-    config_set_image(memory, all, image != NULL ? image : "");
+    config_settle_release(all);
 }

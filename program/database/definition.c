@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "hazards/catalogue.h"
 #include "hazards/keys.h"
 #include "loader/flink_keys.h"
 #include "loader/flink_keys.h"
@@ -64,7 +65,7 @@ int64_t database_sweep_accepted_causes(const struct scenario_sweep *sweep)
     struct scenario scenario = {0};
     const uint64_t causes = sweep->n_points > 0 && scenario_point_load(sweep, sweep->points, 1,
                                                                        &scenario) == SCENARIO_OK
-                                ? scenario_accepted_causes(&scenario)
+                                ? hazard_accepted_causes(&scenario)
                                 : 0;
 
     scenario_release(&scenario);

@@ -5,6 +5,7 @@
 
 #include "experiment/design.h"
 #include "experiment/run/spared.h"
+#include "hazards/catalogue.h"
 #include "models/faults/history.h"
 #include "models/outcome.h"
 #include "sim/assert.h"
@@ -322,7 +323,8 @@ static int evaluate_own(struct run_view *run, const struct model_result *result,
     run->verdict = verdict;
     run->faultless_known = faultless_ns >= 0;
     run->faultless_makespan_ns = faultless_ns;
-    return scenario_evaluate(run->scenario, result, faultless_ns, verdict) == SCENARIO_OK
+    return scenario_evaluate(run->scenario, result, faultless_ns,
+                             hazard_accepted_causes(run->scenario), verdict) == SCENARIO_OK
                ? 0
                : SIM_ENOMEM;
 }

@@ -8,13 +8,13 @@ static enum util_verdict judge(const struct hazard_finding *finding, bool is_str
 {
     // Without job recovery, such a job has its safe configuration.
     const bool is_held = finding->held_by != NULL && finding->held_by->rules_out_recovery;
-    if (!hazard_finding_is_open(finding)) {
-        return UTIL_PASS;
-    }
-    if (finding->severity == HAZARD_ERROR || (is_strict && !is_held)) {
+    const bool is_open = hazard_finding_is_open(finding);
+    if (is_open && (finding->severity == HAZARD_ERROR || (is_strict && !is_held))) {
         return UTIL_FAIL;
     }
-    return finding->hazard->hides_input ? UTIL_CANNOT_TELL : UTIL_PASS;
+    return (is_open && finding->hazard->hides_input) || hazard_finding_is_in_doubt(finding)
+               ? UTIL_CANNOT_TELL
+               : UTIL_PASS;
 }
 
 // A scenario that allows any wrong output has accepted every rule that only damages the output.
@@ -27,8 +27,11 @@ static void accept_damage(struct hazard_case *item)
     for (uint32_t i = 0; scenario != NULL && i < item->report.n_findings; i++) {
         struct hazard_finding *finding = &item->report.findings[i];
 
-        if (finding->damage != HAZARD_DAMAGE_NONE && hazard_finding_is_open(finding) &&
-            scenario_allows_wrong_output(scenario)) {
+        const bool damages =
+            hazard_finding_is_in_doubt(finding) ||
+            (finding->damage != HAZARD_DAMAGE_NONE && hazard_finding_is_open(finding));
+
+        if (damages && scenario_allows_wrong_output(scenario)) {
             hazard_report_uncount(&item->report, finding);
             item->report.n_accepted++;
             finding->accepted = &allowed;

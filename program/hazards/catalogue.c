@@ -8,6 +8,7 @@
 
 #include "hazards/bugs.h"
 #include "hazards/check.h"
+#include "loader/metrics.h"
 #include "loader/options.h"
 #include "models/invariants.h"
 #include "util/allocate.h"
@@ -370,8 +371,33 @@ void hazard_defer_to_advice(const struct hazard_context *context, struct hazard_
 
 bool hazard_finding_is_always_shown(const struct hazard_finding *finding)
 {
-    return (finding->hazard->is_always_shown || finding->doubts_remedy) &&
-           finding->accepted == NULL;
+    return hazard_finding_is_in_doubt(finding) ||
+           ((finding->hazard->is_always_shown || finding->doubts_remedy) &&
+            finding->accepted == NULL);
+}
+
+bool hazard_finding_is_in_doubt(const struct hazard_finding *finding)
+{
+    return finding->row_doubt[0] != '\0' && finding->severity != HAZARD_ERROR &&
+           finding->accepted == NULL && finding->exemption == NULL;
+}
+
+uint64_t hazard_accepted_causes(const struct scenario *scenario)
+{
+    const struct config *config = scenario->flink;
+    uint64_t causes = 0;
+
+    for (uint32_t i = 0; config != NULL && i < config->n_allowances; i++) {
+        const struct hazard *hazard = hazard_find(config->allowances[i].rule);
+
+        if (hazard != NULL && hazard->impact == HAZARD_WRONG_OUTPUT &&
+            config_allowance_holds(&config->allowances[i], scenario->today)) {
+            causes |= UINT64_C(1) << model_root_cause_named(hazard->name);
+        }
+    }
+    // Some rules are never the cause of a run, and no comment accepts an unknown cause.
+    causes &= ~(UINT64_C(1) << MODEL_ROOT_UNKNOWN);
+    return scenario_allows_wrong_output(scenario) ? UINT64_MAX : causes;
 }
 
 bool hazard_finding_is_open(const struct hazard_finding *finding)

@@ -24,13 +24,17 @@
 #define HAZARD_PRECONDITIONS_MAX 2u
 #define HAZARD_CHECK_LEAD "Check that " // begins a sentence of a cost that screens never omit
 #define HAZARD_ICEBERG_V2                                                                          \
-    "Sink V2 (table.exec.iceberg.use-v2-sink, Iceberg 1.8 or later, never on Flink 1.19.3 or "     \
-    "1.20.2)"
+    "Sink V2 (table.exec.iceberg.use-v2-sink, Iceberg 1.8 or later, never on Flink 1.19.3, "       \
+    "1.20.2 or 2.1.0)"
 #define HAZARD_ICEBERG_REMEDY "For Iceberg, use " HAZARD_ICEBERG_V2 ", but see JOB-ID."
 #define HAZARD_ICEBERG_UPGRADE_REMEDY                                                              \
-    "For Iceberg, upgrade to Flink 1.20.3 or later first. Then use Sink V2 "                       \
+    "For Iceberg, first upgrade to Flink 1.20.3, 2.1.1 or a later patch. Then use Sink V2 "        \
     "(table.exec.iceberg.use-v2-sink, Iceberg 1.8 or later), but see JOB-ID."
+#define HAZARD_SHUFFLE_WORKERS                                                                     \
+    "Celeborn's workers need stable nodes. If one is lost, the job needs restarts for several "    \
+    "minutes, and can duplicate rows."
 #define HAZARD_VALUE_SIZE 200u
+#define HAZARD_DOUBT_SIZE 320u
 #define HAZARD_TEXT_SIZE 512u
 
 enum hazard_severity {
@@ -156,8 +160,9 @@ struct hazard_finding {
     const char *path;  // the file and line of the cause
     uint32_t line;
     char message[HAZARD_TEXT_SIZE]; // the condition with this configuration's values, or ""
-    // If the damage depends on a release that no file shows: the releases and the key; or "".
-    char release_doubt[HAZARD_VALUE_SIZE];
+    // If a fact that the files lack decides whether rows are damaged: the risk, and how to supply
+    // that fact. Otherwise "".
+    char row_doubt[HAZARD_DOUBT_SIZE];
     struct hazard_fix fix;
     struct hazard_fix alternative;           // another way; usually empty
     const char *remedy;                      // replaces the hazard's general remedy; or NULL
@@ -234,6 +239,9 @@ bool hazard_restart_limit_is_low(const struct hazard_context *context);
 // accepted that risk. A fix that turns failed runs into such runs is then the user's decision, for
 // the reason below.
 bool hazard_forbids_duplicates(const struct hazard_context *context);
+// Why the rows that a scenario's job leaves when it loses its JobManager may be wrong output
+// already, as in `row_doubt`; or NULL.
+const char *hazard_doubt_leftovers(const struct hazard_context *context);
 // Whether the job has such a sink, whatever the user accepts.
 bool hazard_can_duplicate(const struct hazard_job *job);
 
@@ -282,6 +290,13 @@ const struct hazard_finding *hazard_report_find(const struct hazard_report *repo
 void hazard_report_release(struct hazard_report *report);
 // Whether a finding is an error or warning that is neither accepted nor exempt.
 bool hazard_finding_is_open(const struct hazard_finding *finding);
+// Whether a finding has a doubt about rows that nothing has settled. The verdict is then at best
+// "cannot tell", whatever its severity.
+bool hazard_finding_is_in_doubt(const struct hazard_finding *finding);
+// Returns the causes whose wrong output a scenario's files accept, with the bit 1 << cause for
+// each. Those are all if `expect` allows it. Otherwise they are the rules that damage the output,
+// and have a comment that has not expired.
+uint64_t hazard_accepted_causes(const struct scenario *scenario);
 // Whether screens that omit notes still show this finding.
 bool hazard_finding_is_always_shown(const struct hazard_finding *finding);
 // Whether a comment of the configuration suppresses the hazard, even if that does not apply now.

@@ -64,6 +64,22 @@ void hazard_doubt_remedy(struct hazard_check *check, struct config_place place, 
     finding->remedy = remedy;
 }
 
+void hazard_doubt_rows(struct hazard_check *check, const char *risk, const char *remedy)
+{
+    struct hazard_finding *finding = check->finding;
+    const size_t size = strlen(finding->message);
+    char comment[HAZARD_VALUE_SIZE];
+
+    (void)snprintf(
+        comment, sizeof(comment),
+        "rule that out, and add the comment `# recoup: allow %s until YYYY-MM-DD, REASON`",
+        finding->hazard->name);
+    remedy = remedy != NULL ? remedy : comment;
+    (void)snprintf(finding->row_doubt, sizeof(finding->row_doubt), "%s; %s", risk, remedy);
+    (void)snprintf(finding->message + size, sizeof(finding->message) - size,
+                   " Recoup cannot tell until you %s.", remedy);
+}
+
 const char *hazard_path(const struct hazard_context *context, const struct config_block *block)
 {
     bool is_inline = block != NULL && block->wrapper == CONFIG_WRAPPER_SCENARIO;
@@ -145,6 +161,11 @@ int hazard_ha(struct hazard_check *check)
 {
     const struct scenario *scenario = check->context->scenario;
     struct scenario_flink_value type = hazard_value(check, KEY_HA_TYPE);
+    const struct scenario_value *own =
+        scenario != NULL && type.setting != NULL ? scenario_find_value(scenario, "ha") : NULL;
+    if (own != NULL && own->origin == SCENARIO_OVERRIDE) {
+        return (int)scenario->config.ha.kind;
+    }
     if (type.is_set || scenario == NULL) {
         return scenario_flink_ha_type(type.text);
     }

@@ -43,8 +43,13 @@ const struct config_script *hazard_script(const struct hazard_context *context);
 bool hazard_has_sink(const struct hazard_context *context, const char *name);
 // Whether the job or a script writes to Kafka with transactions.
 bool hazard_has_transactions(const struct hazard_context *context);
+// Whether the job, or else a script, has a sink that a rerun can make repeat its rows (SINK-TWICE).
+bool hazard_has_repeating_sink(const struct hazard_context *context);
 // Makes the finding a note that the remedy at `place` needs something which the files do not show.
 void hazard_doubt_remedy(struct hazard_check *check, struct config_place place, const char *remedy);
+// Notes that a missing fact decides whether rows are damaged, and ends the finding's message with
+// how to supply it. `risk` is a clause, and `remedy` an imperative or NULL for the rule's comment.
+void hazard_doubt_rows(struct hazard_check *check, const char *risk, const char *remedy);
 // The path of the file that contains a block, which may be NULL.
 const char *hazard_path(const struct hazard_context *context, const struct config_block *block);
 // The process bit of a role other than CONFIG_ALL.

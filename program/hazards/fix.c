@@ -314,7 +314,8 @@ static void follow_option(struct hazard_overrides *overrides, const struct scena
                           const struct hazard_option *option, const char *key)
 {
     if (strcmp(key, KEY_HA_TYPE) == 0) {
-        hazard_overrides_add(overrides, "ha=%s", option->value);
+        const bool keeps_map = scenario != NULL && scenario->has_election_parameters;
+        hazard_overrides_add(overrides, keeps_map ? "ha.type=%s" : "ha=%s", option->value);
     }
     if (strcmp(key, KEY_INITIAL_TIMEOUT) == 0 && scenario != NULL &&
         scenario->config.cluster.asked == MODEL_ASKED_TWICE) {

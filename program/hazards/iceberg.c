@@ -7,7 +7,8 @@
 // Iceberg supports Flink 2.x only from 1.10 on.
 static bool knows_version(const struct hazard_check *check)
 {
-    return config_iceberg_version(check->context->config) != 0 || hazard_version(check) >= 200;
+    return config_iceberg_version(check->context->config) != 0 || hazard_version(check) >= 200 ||
+           hazard_job_has(&check->context->job, JOB_STATED_ICEBERG);
 }
 
 bool hazard_doubts_iceberg_version(struct hazard_check *check, bool overwrites)
@@ -27,6 +28,13 @@ bool hazard_doubts_iceberg_version(struct hazard_check *check, bool overwrites)
                 overwrites
                     ? "Before Iceberg 1.8, upgrade it or do not use job recovery."
                     : "Before Iceberg 1.8, upgrade it or check the output after a failover.");
+            hazard_doubt_rows(check,
+                              "Iceberg before 1.8 ignores the option for Sink V2, and no file "
+                              "shows its version",
+                              context->scenario != NULL
+                                  ? "name its JAR in ADD JAR or pipeline.jars, or give the stage "
+                                    "'sink: iceberg' for Iceberg 1.8 or later"
+                                  : "name its JAR in ADD JAR or pipeline.jars");
             return true;
         }
     }
@@ -51,8 +59,9 @@ void hazard_mention_old_iceberg(struct hazard_check *check)
 bool hazard_iceberg_needs_upgrade(const struct config *config)
 {
     return config_predates_iceberg_v2(config) ||
-           flink_exposure_to(&flink_skips_final_commit, flink_release_read(config->version)) ==
-               FLINK_AFFECTED;
+           (flink_exposure_to(&flink_skips_final_commit, flink_release_read(config->version)) ==
+                FLINK_AFFECTED &&
+            !config_avoids_defect(config, &flink_skips_final_commit));
 }
 
 const char *hazard_iceberg_remedy(const struct config *config)

@@ -9,6 +9,7 @@
 #include "models/report_race.h"
 #include "sim/assert.h"
 #include "sim/time_units.h"
+#include "util/names.h"
 
 #define TAIL_DRAWS 256u
 // Flink adds timeouts to clock readings, so a remedy must stay far from the limit of 64 bits.
@@ -111,18 +112,14 @@ static void estimate_transactions(const struct scenario *scenario, const uint32_
 {
     const struct model_config *config = &scenario->config;
     const uint64_t slots = (uint64_t)config->cluster.workers * config->cluster.slots;
-    const int64_t script_ns =
-        scenario->cluster != NULL ? scenario->cluster->script.transaction_timeout_ns : 0;
     for (uint32_t i = 0; i < config->n_stages; i++) {
         const struct model_stage *sink = &config->stages[i];
-        const bool upserts =
-            sink->sink_connector != NULL && strcmp(sink->sink_connector, "kafka-upsert") == 0;
         const bool has_writers = sink->commits && sink->n_inputs > 0;
         for (uint32_t k = 0; k < (has_writers ? sink->n_inputs : 1); k++) {
             const uint32_t at = has_writers ? sink->inputs[k].stage : i;
             const struct model_stage *writer = &config->stages[at];
             const uint64_t waves = parallelism[at] > slots ? parallelism[at] / slots : 1;
-            const int64_t timeout_ns = upserts ? script_ns : sink->transaction_timeout_ns;
+            const int64_t timeout_ns = sink->transaction_timeout_ns;
             if (timeout_ns == 0) {
                 break;
             }
@@ -255,11 +252,15 @@ static void describe_stage(const struct model_config *config, const struct model
     bool forwards = stage->is_forward || (stage->commits && !stage->appends_again);
     add_if(job, JOB_FORWARD_EDGE, stage->is_auto && forwards && !stage->is_idle_committer);
     add_if(job, JOB_FORWARD_UNION, stage->late_input_max_parallelism != 0);
-    add_if(job, JOB_COMMITTER, stage->commits);
-    add_if(job, JOB_EARLY_COMMITTER, stage->commits && !has_only_all_to_all_inputs(stage));
+    add_if(job, JOB_COMMITTER, stage->commits && !stage->replaces_rows);
+    add_if(job, JOB_REPLACING_COMMITTER, stage->replaces_rows);
+    add_if(job, JOB_COLLECTED_WRITER, stage->is_collected);
+    add_if(job, JOB_EARLY_COMMITTER,
+           stage->commits && !stage->replaces_rows && !has_only_all_to_all_inputs(stage));
     add_if(job, JOB_DIRECT_WRITER, stage->writes_directly);
     add_if(job, JOB_COMMIT_BY_JOB_ID, stage->commits_by_job_id);
     add_if(job, JOB_RESUBMITTED_APPEND, stage->appends_per_master);
+    add_if(job, JOB_APPENDS_ONCE, stage->appends_once);
     add_if(job, JOB_ASSUMED_APPEND, stage->is_append_assumed);
     add_if(job, JOB_APPENDING_COMMIT, stage->appends_again);
     add_if(job, JOB_OUTPUT_FORMAT, stage->empties_folder);
@@ -313,6 +314,23 @@ static void describe_properties(const struct model_config *config, struct hazard
     add_if(job, JOB_UNKNOWN_EDGES, !is_recorded && !config->has_fixed_parallelism);
 }
 
+// Notes what the scenario's own keys say, as opposed to its scripts.
+static void describe_statements(const struct scenario *scenario, struct hazard_job *job)
+{
+    const struct model_config *config = &scenario->config;
+    add_if(job, JOB_SCRIPT_SINK, scenario->has_script_sink);
+    add_if(job, JOB_STATED_OVERWRITE, config->overwrites && !scenario->has_script_overwrite);
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        const struct model_stage *stage = &config->stages[i];
+        const char *sink = stage->sink_connector;
+        const bool is_stated =
+            sink != NULL && !scenario_find_stage_value(scenario, stage, "sink")->is_from_script;
+        add_if(job, JOB_STATED_ICEBERG, is_stated && util_starts_with(sink, "iceberg"));
+        add_if(job, JOB_STATED_OVERWRITE, is_stated && stage->is_published && config->overwrites);
+        add_if(job, JOB_STATED_SOURCE, stage->source.present || stage->source.is_input_format);
+    }
+}
+
 struct hazard_job hazard_job_describe(const struct scenario *scenario)
 {
     const struct model_config *config = &scenario->config;
@@ -335,8 +353,7 @@ struct hazard_job hazard_job_describe(const struct scenario *scenario)
     }
     describe_properties(config, &job);
     describe_sinks(config, &job);
-    add_if(&job, JOB_SCRIPT_SINK, scenario->has_script_sink);
-    add_if(&job, JOB_STATED_OVERWRITE, config->overwrites && !scenario->has_script_overwrite);
+    describe_statements(scenario, &job);
     estimate_durations(config, parallelism, &job);
     estimate_transactions(scenario, parallelism, &job);
     job.restart_ns = to_duration(
@@ -348,8 +365,8 @@ struct hazard_job hazard_job_describe(const struct scenario *scenario)
     }
     job.flush_ns = sim_law_mean_approximate(&config->storage.latency[MODEL_STORAGE_APPEND]) +
                    sim_law_mean_approximate(&config->storage.latency[MODEL_STORAGE_FLUSH]);
-    // A ZooKeeper that a fix adds is simulated with the default.
-    job.session_granted_max_ns = config->ha.kind == MODEL_HA_ZOOKEEPER
+    // A ZooKeeper that a fix adds has the default, unless the scenario describes it.
+    job.session_granted_max_ns = config->ha.session_granted_max_ns != 0
                                      ? config->ha.session_granted_max_ns
                                      : SCENARIO_SESSION_GRANTED_S * NS_PER_S;
     job.workers = config->cluster.workers;

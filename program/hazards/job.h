@@ -40,11 +40,16 @@ enum hazard_property {
     JOB_STATED_OVERWRITE,   // by the scenario, and not by a script
     JOB_UNKNOWN_WRITE_MODE, // a sink may overwrite files
     JOB_PUBLICATION,
-    JOB_EQUAL_DURATIONS, // in every stage, and some stage has several subtasks
-    JOB_DIRECT_WRITER,   // a sink without transactions
-    JOB_EARLY_COMMITTER, // it can commit while some writers still run
-    JOB_RESUBMITTED_APPEND, // each new JobManager's job appends to a table again
-    JOB_ASSUMED_APPEND,     // no file shows the write mode of a sink that commits once
+    JOB_EQUAL_DURATIONS,     // in every stage, and some stage has several subtasks
+    JOB_DIRECT_WRITER,       // a sink without transactions
+    JOB_EARLY_COMMITTER,     // it can commit while some writers still run
+    JOB_RESUBMITTED_APPEND,  // each new JobManager's job appends to a table again
+    JOB_ASSUMED_APPEND,      // no file shows the write mode of a sink that commits once
+    JOB_STATED_ICEBERG,      // the scenario says which of Iceberg's sinks it has
+    JOB_STATED_SOURCE,       // the scenario names the kind of a source
+    JOB_APPENDS_ONCE,        // a sink appends all rows in one commit
+    JOB_REPLACING_COMMITTER, // a second commit of it replaces the same keys
+    JOB_COLLECTED_WRITER,    // a coordinator commits its files whenever all subtasks have finished
     JOB_PROPERTY_COUNT
 };
 

@@ -176,7 +176,7 @@ void hazard_print_assumed_version(const struct hazard_context *context,
                                   const struct hazard_report *plan, struct util_page *page)
 {
     const struct config *file = hazard_file(context);
-    if (plan->n_findings == 0 || file == NULL || file->version[0] != '\0' ||
+    if (plan->n_findings == 0 || file == NULL || context->config->version[0] != '\0' ||
         (context->scenario != NULL && !context->scenario->lacks_profile)) {
         return;
     }

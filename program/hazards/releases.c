@@ -2,14 +2,15 @@
 #include "hazards/releases.h"
 
 #include <stdio.h>
-#include <string.h>
 
 enum flink_exposure hazard_exposure_to(const struct hazard_check *check,
                                        const struct flink_defect *defect)
 {
     struct flink_release release = flink_release_read(check->context->config->version);
     release.version = hazard_version(check);
-    return flink_exposure_to(defect, release);
+    return config_avoids_defect(check->context->config, defect)
+               ? FLINK_UNAFFECTED
+               : flink_exposure_to(defect, release);
 }
 
 bool hazard_is_exposed(struct hazard_check *check)
@@ -19,14 +20,14 @@ bool hazard_is_exposed(struct hazard_check *check)
     if (exposure != FLINK_PERHAPS_AFFECTED) {
         return exposure == FLINK_AFFECTED;
     }
-    const size_t size = strlen(finding->message);
-    (void)snprintf(finding->release_doubt, sizeof(finding->release_doubt),
-                   "The job loses rows on %s, and no file shows its release; state it with %s",
-                   finding->hazard->defect->releases,
-                   check->context->scenario != NULL
-                       ? "the scenario key " FLINK_RELEASE_KEY
-                       : "the image's tag, or an overlay such as `flinkVersion: v1_20_6`");
-    (void)snprintf(finding->message + size, sizeof(finding->message) - size, " %s.",
-                   finding->release_doubt);
+    char risk[HAZARD_VALUE_SIZE];
+    (void)snprintf(risk, sizeof(risk), "the job loses rows on %s, and no file shows its release",
+                   finding->hazard->defect->releases);
+    hazard_doubt_rows(check, risk,
+                      check->context->scenario != NULL
+                          ? "state the release with the scenario key " FLINK_RELEASE_KEY
+                          : "state the release with the image's tag, or with an overlay such as "
+                            "`flinkVersion: v1_20_6`");
+    finding->severity = finding->severity == HAZARD_ERROR ? HAZARD_WARNING : finding->severity;
     return true;
 }

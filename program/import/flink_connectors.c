@@ -30,7 +30,7 @@ static bool contains_any(const char *text, const char *parts)
 
 void import_flink_add_jar(struct import_flink *flink, const char *name)
 {
-    SIM_ASSERT(scenario_connectors_count() <= 32);
+    SIM_ASSERT(scenario_connectors_count() <= 64);
     flink->has_classpath = true;
     flink->has_kafka_jar = flink->has_kafka_jar || contains(name, "connector-kafka");
     for (uint32_t i = 0; i < scenario_connectors_count(); i++) {
@@ -38,7 +38,7 @@ void import_flink_add_jar(struct import_flink *flink, const char *name)
         if (connector->jar != NULL && contains(name, connector->jar) &&
             (connector->input_format_versions == NULL ||
              contains_any(name, connector->input_format_versions))) {
-            flink->jars |= UINT32_C(1) << i;
+            flink->jars |= UINT64_C(1) << i;
             return;
         }
     }

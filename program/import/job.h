@@ -41,7 +41,7 @@ struct import_flink {
     char version[8];             // "2.3"
     char release[12];            // "2.3.0"; "" if the record shows no patch number
     bool has_classpath;
-    uint32_t jars;       // the connectors on the class path, as bits of their indices
+    uint64_t jars;       // the connectors on the class path, as bits of their indices
     bool has_other_jars; // those of other connectors, or of versions that were not examined
     bool has_kafka_jar;  // one of those
     uint32_t slots;

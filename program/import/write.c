@@ -14,6 +14,7 @@
 #include "import/read.h"
 #include "import/speculation.h"
 #include "loader/reading.h"
+#include "loader/scenario.h"
 #include "sim/time_units.h"
 #include "util/allocate.h"
 #include "util/units.h"
@@ -351,7 +352,7 @@ static void put_head(struct writer *w)
     char recorded[UTIL_UNITS_SIZE];
     char simulation[UTIL_UNITS_SIZE];
 
-    util_text_format(w->text, IMPORT_SCENARIO_MARK "%s.\n", import_kind_text(w->job->kind));
+    util_text_format(w->text, SCENARIO_IMPORT_MARK "%s.\n", import_kind_text(w->job->kind));
     if (simulated->makespan_ns > 0 && w->shape->makespan_ns > 0) {
         util_text_format(w->text, "# Recorded: %s. Simulated without %s: %s.\n",
                          util_duration(recorded, w->shape->makespan_ns),

@@ -8,7 +8,6 @@
 #include "import/variation.h"
 #include "util/text.h"
 
-#define IMPORT_SCENARIO_MARK "# Written by recoup import from "
 #define IMPORT_LISTED_MAX 16000u // subtasks whose values fit into a scenario file
 
 // `name`: of the scenario; the table is NAME.csv beside it. Notes in `assumed` what is assumed and

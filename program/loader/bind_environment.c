@@ -35,32 +35,14 @@ static const struct scenario_node *ha_default(struct scenario_loader *loader)
     return scenario_preset_node(loader, "ha");
 }
 
-// Whether `node` comes from the command line and so replaces the scenario's own Flink option.
-static bool overrides_option(const struct scenario_loader *loader, const struct scenario_node *node,
-                             const char *key, bool also_of_file)
-{
-    const struct scenario_node *option =
-        scenario_config_node(scenario_node_find(loader->root, "config"), key);
-    return node->origin == SCENARIO_OVERRIDE && option != NULL &&
-           (option->from_file ? also_of_file : option->origin != SCENARIO_OVERRIDE);
-}
-
-static void bind_ha_kind(struct scenario_loader *loader, const struct scenario_node *node,
-                         bool given)
+static void bind_ha_kind(struct scenario_loader *loader, const struct scenario_node *node)
 {
     int64_t kind = 0;
     const char *canonical = "";
-    if (!scenario_bind_scalar(loader, &ha_row, node, &kind, &canonical)) {
-        return;
+    if (scenario_bind_scalar(loader, &ha_row, node, &kind, &canonical)) {
+        loader->draft.config.ha.kind = (enum model_ha_kind)kind;
+        scenario_record(loader, "ha", canonical, node);
     }
-    int asked = loader->draft.ha_type;
-    if (given && asked >= 0 && asked != (int)kind &&
-        !overrides_option(loader, node, "high-availability.type", false)) {
-        scenario_error(loader, node->place, "ha is %s, but config's high-availability.type is %s",
-                       canonical, scenario_choice_text(loader, HA_KINDS, asked));
-    }
-    loader->draft.config.ha.kind = (enum model_ha_kind)kind;
-    scenario_record(loader, "ha", canonical, node);
 }
 
 static void bind_ha_detect(struct scenario_loader *loader, const struct scenario_node *detect,
@@ -79,20 +61,62 @@ static void bind_ha_detect(struct scenario_loader *loader, const struct scenario
     }
 }
 
-static void bind_old_address(struct scenario_loader *loader, const struct scenario_node *node)
+// A parameter never selects an election. It waits for a fix that adds one, and an override that
+// selects another leaves it without effect.
+static void report_unused(struct scenario_loader *loader, const struct scenario_node *map,
+                          const struct scenario_node *parameter, const char *kind)
 {
+    const struct scenario_node *type = scenario_node_find(map, "type");
+    const struct scenario_node *option =
+        scenario_config_node(scenario_node_find(loader->root, "config"), "high-availability.type");
+    const bool is_overridden = (type != NULL && type->is_set) ||
+                               (option != NULL && option->is_set) ||
+                               (loader->has_set_config && !parameter->is_set);
+    if (loader->draft.config.ha.kind == MODEL_HA_NONE || loader->starts_over || is_overridden ||
+        loader->is_merged) {
+        scenario_warning(loader, parameter->key_place,
+                         "'%s' has no effect unless high-availability.type is %s", parameter->key,
+                         kind);
+    } else {
+        scenario_error(loader, parameter->key_place, "'%s' requires 'type: %s'", parameter->key,
+                       kind);
+    }
+}
+
+static void bind_old_address(struct scenario_loader *loader, const struct scenario_node *map)
+{
+    const struct scenario_node *node = scenario_node_find(map, "old-address");
     int64_t choice = 0;
     const char *canonical = "";
-    if (node == NULL) {
+    if (node == NULL ||
+        !scenario_bind_scalar(loader, scenario_options_find(SCENARIO_SECTION_HA, "old-address"),
+                              node, &choice, &canonical)) {
         return;
     }
+    loader->scenario->has_election_parameters = true;
     if (loader->draft.config.ha.kind != MODEL_HA_KUBERNETES) {
-        scenario_error(loader, node->key_place, "'old-address' requires 'type: kubernetes'");
-    } else if (scenario_bind_scalar(loader,
-                                    scenario_options_find(SCENARIO_SECTION_HA, "old-address"), node,
-                                    &choice, &canonical)) {
-        loader->draft.config.ha.old_address = (enum model_old_address)choice;
-        scenario_record(loader, "ha.old-address", canonical, node);
+        report_unused(loader, map, node, "kubernetes");
+        return;
+    }
+    loader->draft.config.ha.old_address = (enum model_old_address)choice;
+    scenario_record(loader, "ha.old-address", canonical, node);
+}
+
+static void bind_server(struct scenario_loader *loader, const struct scenario_node *map)
+{
+    static const char *const keys[] = {"session-granted-max", "container-check-interval"};
+    const bool is_used = loader->draft.config.ha.kind == MODEL_HA_ZOOKEEPER;
+    bool is_given = false;
+    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+        const struct scenario_node *given = scenario_node_find(map, keys[i]);
+        if (given != NULL && !is_used) {
+            report_unused(loader, map, given, "zookeeper");
+        }
+        is_given = is_given || given != NULL;
+    }
+    loader->scenario->has_election_parameters |= is_given;
+    if (is_used || is_given) {
+        scenario_bind_section(loader, SCENARIO_SECTION_HA, map, "ha", &loader->draft);
     }
 }
 
@@ -112,24 +136,11 @@ static void bind_ha(struct scenario_loader *loader)
     const struct scenario_node *type = map != NULL ? scenario_node_find(map, "type") : node;
     if (detect != NULL) {
         bind_ha_detect(loader, detect, map);
-    } else if (type != NULL) {
-        bind_ha_kind(loader, type, true);
     } else {
-        bind_ha_kind(loader, ha_default(loader), false);
+        bind_ha_kind(loader, type != NULL ? type : ha_default(loader));
     }
-    bind_old_address(loader, scenario_node_find(map, "old-address"));
-    if (loader->draft.config.ha.kind == MODEL_HA_ZOOKEEPER) {
-        scenario_bind_section(loader, SCENARIO_SECTION_HA, map, "ha", &loader->draft);
-        return;
-    }
-    static const char *const server_keys[] = {"session-granted-max", "container-check-interval"};
-    for (size_t i = 0; i < sizeof(server_keys) / sizeof(server_keys[0]); i++) {
-        const struct scenario_node *given = scenario_node_find(map, server_keys[i]);
-        if (given != NULL) {
-            scenario_error(loader, given->key_place, "'%s' requires 'type: zookeeper'",
-                           server_keys[i]);
-        }
-    }
+    bind_old_address(loader, map);
+    bind_server(loader, map);
 }
 
 // --- storage -------------------------------------------------------------------------------------
@@ -166,33 +177,6 @@ static const struct scenario_node *profile_default(struct scenario_loader *loade
     return config_origin_node(loader, scheme->written, "high-availability.storageDir");
 }
 
-// Compares a given profile with the scheme of the storage directory. Returns false after an error.
-static bool check_scheme(struct scenario_loader *loader, const struct scenario_node *given,
-                         enum model_storage_kind kind)
-{
-    const char *uri = loader->draft.storage_dir;
-    const char *name = scenario_storage_profile(kind)->name;
-    const struct scenario_storage_scheme *scheme =
-        uri != NULL ? scenario_storage_scheme_of(uri) : NULL;
-    if (!scenario_storage_contradicts(kind, scheme) ||
-        overrides_option(loader, given, "high-availability.storageDir", true)) {
-        return true;
-    }
-    // The profile of this scheme is only an assumption, and the user may know a better one.
-    if (scheme->source != NULL) {
-        scenario_warning(loader, given->place,
-                         "storage is %s, but high-availability.storageDir is on %s://, which "
-                         "Recoup models like %s; remove 'storage' unless this is intended",
-                         name, scheme->scheme, scenario_storage_profile(scheme->kind)->name);
-        return true;
-    }
-    scenario_error(loader, given->place,
-                   "storage is %s, but config's high-availability.storageDir is '%s'; remove "
-                   "'storage', which follows from that option",
-                   name, scenario_quote(loader, uri));
-    return false;
-}
-
 static bool bind_profile(struct scenario_loader *loader, const struct scenario_node *given,
                          int64_t *kind)
 {
@@ -204,9 +188,6 @@ static bool bind_profile(struct scenario_loader *loader, const struct scenario_n
     row.key = is_nested ? "storage.profile" : "storage";
     if (node == NULL || !scenario_bind_scalar(loader, &row, node, kind, &canonical)) {
         *kind = 0;
-        return false;
-    }
-    if (given != NULL && !check_scheme(loader, given, (enum model_storage_kind) * kind)) {
         return false;
     }
     scenario_record(loader, "storage.profile", canonical, node);

@@ -7,7 +7,7 @@
 
 #include "config/connectors.h"
 #include "config/symbols.h"
-#include "loader/loader.h"
+#include "loader/flink/tables.h"
 
 #define SPLIT_BYTES_ASSUMED 200u
 // A file split caches its serialized form, and holds its path as a text and as a URI.
@@ -87,6 +87,23 @@ static bool has_same_width(const struct model_stage *a, const struct model_stage
            a->recorded_parallelism == b->recorded_parallelism;
 }
 
+// `reason` says what every committer is like, and this stage is not.
+static void reject_committer(struct scenario_loader *loader, const struct scenario_node *input,
+                             const struct model_stage *stage, const char *reason)
+{
+    scenario_error(
+        loader, input->place,
+        "a committer %s; if '%s' is the writer, add the stage {name: commit, "
+        "parallelism: %s, duration: 1 s, inputs: [%s], %s} in place of its own sink, and "
+        "otherwise state this input's exchange",
+        reason, stage->name,
+        stage->is_auto ? "auto" : scenario_print(&loader->memory, "%" PRIu32, stage->parallelism),
+        stage->name,
+        stage->sink_connector != NULL
+            ? scenario_print(&loader->memory, "sink: %s", stage->sink_connector)
+            : "commits: true");
+}
+
 // Flink feeds a committer pointwise from its writer, so both have the same parallelism. Returns the
 // input `map` with that exchange if the stage is a committer and the map has none.
 static const struct scenario_node *feed_committer(struct scenario_loader *loader,
@@ -99,25 +116,30 @@ static const struct scenario_node *feed_committer(struct scenario_loader *loader
     const struct model_stage *writer = from != NULL && from->kind == SCENARIO_NODE_SCALAR
                                            ? config_symbols_find(names->table, from->text)
                                            : NULL;
-    // A single subtask reads all writers with either exchange.
-    if (!stage->commits || stage->appends_again || stage->parallelism == 1 || writer == NULL ||
-        writer >= stage || scenario_node_find(map, "exchange") != NULL) {
+    if (!stage->commits || stage->appends_again || writer == NULL || writer >= stage ||
+        scenario_node_find(map, "exchange") != NULL) {
         return map;
     }
-    if (!has_same_width(writer, stage)) {
-        scenario_error(loader, map->place,
-                       "a committer has the parallelism of its writer, but '%s' and '%s' differ; "
-                       "if '%s' is the writer, add the stage {name: commit, parallelism: %s, "
-                       "duration: 1 s, inputs: [%s], %s} in place of its own sink, and otherwise "
-                       "state this input's exchange",
-                       stage->name, writer->name, stage->name,
-                       stage->is_auto
-                           ? "auto"
-                           : scenario_print(&loader->memory, "%" PRIu32, stage->parallelism),
-                       stage->name,
-                       stage->sink_connector != NULL
-                           ? scenario_print(&loader->memory, "sink: %s", stage->sink_connector)
-                           : "commits: true");
+    if (stage->parallelism != 1 && !has_same_width(writer, stage)) {
+        reject_committer(
+            loader, map, stage,
+            scenario_print(&loader->memory,
+                           "has the parallelism of its writer, but '%s' and '%s' differ",
+                           stage->name, writer->name));
+        return map;
+    }
+    // Otherwise a long writer would pass for a committer, and its transactions would seem short.
+    if (loader->errors_total == 0 &&
+        sim_law_mean_approximate(&stage->duration) > sim_law_mean_approximate(&writer->duration)) {
+        reject_committer(loader, map, stage,
+                         scenario_print(&loader->memory,
+                                        "is quicker than its writer, but '%s' takes longer than "
+                                        "'%s'",
+                                        stage->name, writer->name));
+        return map;
+    }
+    // A single subtask reads all writers with either exchange.
+    if (stage->parallelism == 1) {
         return map;
     }
     struct scenario_node *fed = scenario_node_copy(loader, map, NULL, NULL);
@@ -298,11 +320,12 @@ static void bind_sink(struct scenario_loader *loader, const struct scenario_node
     stage->is_idle_committer =
         connector->has_idle_committer && (stage->commits || stage->is_forward);
     stage->appends_again = connector->commit == SCENARIO_COMMIT_APPENDS;
-    bool duplicates = connector->commit == SCENARIO_COMMIT_DUPLICATES || stage->appends_again;
+    stage->replaces_rows = connector->commit == SCENARIO_COMMIT_REPLACES;
+    const bool has_committer = scenario_connector_has_committer(connector);
     if (connector->commit == SCENARIO_COMMIT_NONE) {
         scenario_error(loader, named->place, "'%s' is only a source; see `recoup list connectors`",
                        connector->name);
-    } else if (commits != NULL && stage->commits != duplicates && !stage->is_idle_committer) {
+    } else if (commits != NULL && stage->commits != has_committer && !stage->is_idle_committer) {
         scenario_error(loader, commits->key_place,
                        "the sink determines commits; remove one of the two");
     } else if (stage->appends_again && !scenario_is_single_committer(map, stage)) {
@@ -310,7 +333,7 @@ static void bind_sink(struct scenario_loader *loader, const struct scenario_node
                          "this sink has one committer, so these subtasks overstate the duplicates; "
                          "move it to a further stage with parallelism 1");
     }
-    stage->commits = duplicates;
+    stage->commits = has_committer;
     stage->has_known_sink = connector->commit != SCENARIO_COMMIT_UNKNOWN;
     stage->is_published = connector->writer == SCENARIO_WRITER_PUBLISHED;
     stage->empties_folder = connector->writer == SCENARIO_WRITER_DELETED;
@@ -395,6 +418,7 @@ static void bind_source(struct scenario_loader *loader, const struct scenario_no
     }
     const struct scenario_node *named = scenario_node_find(map, "connector");
     const struct scenario_node *given = scenario_node_find(map, "batch-snapshot");
+    const uint64_t errors = loader->errors_total;
     scenario_bind_section(loader, SCENARIO_SECTION_SOURCE, map, path, &stage->source);
     stage->source.present = true;
     stage->coordinator.present = true;
@@ -424,6 +448,9 @@ static void bind_source(struct scenario_loader *loader, const struct scenario_no
     }
     stage->source.is_pruned = stage->source.is_pruned || stage->source.kept_nano != 0;
     decide_split_requests(named, stage);
+    if (map->origin != SCENARIO_DEFAULT && loader->errors_total == errors) {
+        scenario_merge_source(loader, named != NULL ? named : given, stage);
+    }
 }
 
 static void bind_coordinator(struct scenario_loader *loader, const struct scenario_node *map,

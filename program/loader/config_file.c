@@ -464,10 +464,7 @@ void scenario_config_file_apply(struct scenario_loader *loader, const struct sce
         scenario_node_remove(loader->root, "storage");
         dropped = true;
     }
-    if (is_own(scenario_node_find(loader->root, "ha"))) {
-        scenario_node_remove(loader->root, "ha");
-        dropped = true;
-    }
+    dropped = scenario_drop_election(loader->root) || dropped;
     if (dropped) {
         // The setting may come from --config, so its place would quote what nobody wrote.
         scenario_warning(loader, scenario_no_place(),
@@ -604,6 +601,7 @@ const struct config *scenario_config_combine(struct scenario_loader *loader,
     struct config *all = scenario_allocate(&loader->memory, sizeof(*all));
     *all = file != NULL ? *file : (struct config){.path = "", .name = "", .version = "", .line = 1};
     all->version = loader->flink_version;
+    all->other_release = NULL; // the scenario is valid only if an override has settled that
     struct config_block *blocks = extended(loader, all->blocks, all->n_blocks, 1, sizeof(*blocks));
     struct config_setting *settings =
         extended(loader, all->settings, all->n_settings, config != NULL ? config->count : 0,
@@ -633,4 +631,14 @@ const struct config *scenario_config_combine(struct scenario_loader *loader,
     all->n_blocks++;
     all->settings = settings;
     return all;
+}
+
+const struct config *scenario_config_so_far(struct scenario_loader *loader)
+{
+    if (loader->config_so_far == NULL) {
+        const struct scenario_node *config = scenario_node_find(loader->root, "config");
+        loader->config_so_far = scenario_config_combine(
+            loader, config != NULL && config->kind == SCENARIO_NODE_MAP ? config : NULL);
+    }
+    return loader->config_so_far;
 }

@@ -124,29 +124,12 @@ bool scenario_allows_wrong_output(const struct scenario *scenario)
            (scenario->names_outcome && scenario->expected_outcome == MODEL_OUTCOME_WRONG_OUTPUT);
 }
 
-// A comment on a rule that is not about the output accepts no damage to it.
-uint64_t scenario_accepted_causes(const struct scenario *scenario)
-{
-    static const enum model_root_cause rules[] = {MODEL_ROOT_SINK_TWICE, MODEL_ROOT_INPUT_TWICE,
-                                                  MODEL_ROOT_TWICE,      MODEL_ROOT_FORWARD_EDGE,
-                                                  MODEL_ROOT_OVERWRITE,  MODEL_ROOT_OUTPUT_FORMAT};
-    const struct config *config = scenario->flink;
-    uint64_t causes = 0;
-    for (uint32_t i = 0; config != NULL && i < config->n_allowances; i++) {
-        const struct config_allowance *comment = &config->allowances[i];
-        for (size_t k = 0; k < sizeof(rules) / sizeof(rules[0]); k++) {
-            if (scenario_choice_index(model_root_cause_name(rules[k]), comment->rule, true) == 0 &&
-                config_allowance_holds(comment, scenario->today)) {
-                causes |= UINT64_C(1) << rules[k];
-            }
-        }
-    }
-    return scenario_allows_wrong_output(scenario) ? UINT64_MAX : causes;
-}
-
 bool scenario_accepts_duplicates(const struct scenario *scenario)
 {
-    return (scenario_accepted_causes(scenario) >> MODEL_ROOT_SINK_TWICE & 1) != 0;
+    return scenario_allows_wrong_output(scenario) ||
+           (scenario->flink != NULL &&
+            config_allows(scenario->flink, model_root_cause_name(MODEL_ROOT_SINK_TWICE),
+                          scenario->today));
 }
 
 enum model_root_cause scenario_output_cause(enum model_root_cause cause, bool lacks_rows)
@@ -155,12 +138,12 @@ enum model_root_cause scenario_output_cause(enum model_root_cause cause, bool la
 }
 
 // A job that fails or hangs raises an alarm, so the rows that it leaves need no acceptance.
-static bool rejects_output(const struct scenario *scenario, const struct model_result *result)
+static bool rejects_output(uint64_t accepted_causes, const struct model_result *result)
 {
     const enum model_root_cause cause =
         scenario_output_cause(result->diagnosis.root, result->splits_missing > 0);
     return model_result_outcome(result) == MODEL_OUTCOME_WRONG_OUTPUT &&
-           (scenario_accepted_causes(scenario) >> cause & 1) == 0;
+           (accepted_causes >> cause & 1) == 0;
 }
 
 static void fail_output(struct scenario_outcome *out)
@@ -172,7 +155,7 @@ static void fail_output(struct scenario_outcome *out)
 }
 
 static void judge_outcome(const struct scenario *scenario, const struct model_result *result,
-                          struct scenario_outcome *out)
+                          bool is_rejected, struct scenario_outcome *out)
 {
     enum model_outcome outcome = model_result_outcome(result);
     // Wrong output must be accepted by its own name; the state FINISHED does not include it.
@@ -181,8 +164,8 @@ static void judge_outcome(const struct scenario *scenario, const struct model_re
     out->kind = SCENARIO_OUTCOME_STATE;
     out->metric = "outcome";
     // Unless `outcome` rules it out, a comment can accept it too.
-    bool is_accepted = outcome == MODEL_OUTCOME_WRONG_OUTPUT && !scenario->names_outcome &&
-                       !rejects_output(scenario, result);
+    bool is_accepted =
+        outcome == MODEL_OUTCOME_WRONG_OUTPUT && !scenario->names_outcome && !is_rejected;
     out->ok = outcome == scenario->expected_outcome || has_allowed_state || is_accepted ||
               is_allowed(scenario, outcome);
     out->computed = true;
@@ -312,14 +295,13 @@ static bool is_harmless(const struct model_result *result, const struct model_fi
 // Marks the findings that fail the scenario. Those that no known issue explains always do, unless
 // they are listed.
 static void mark_unexpected(const struct scenario *scenario, const struct model_result *result,
-                            bool is_unexpected[MODEL_FINDINGS_MAX])
+                            bool is_rejected, bool is_unexpected[MODEL_FINDINGS_MAX])
 {
     bool is_exact = scenario->expects_state || scenario->expected_findings != NULL;
     bool allows_all = !scenario->expects || (scenario->expects_outcome && !is_exact);
     uint64_t allowed_roots = allows_all ? UINT64_MAX : scenario->allowed_roots;
     const enum model_outcome outcome = model_result_outcome(result);
-    const bool is_accepted =
-        outcome == MODEL_OUTCOME_WRONG_OUTPUT && !rejects_output(scenario, result);
+    const bool is_accepted = outcome == MODEL_OUTCOME_WRONG_OUTPUT && !is_rejected;
     // A run with a bad outcome that no file accepts gets no leniency.
     const bool is_lenient = !is_exact && (outcome == MODEL_OUTCOME_FINISHED || is_accepted);
 
@@ -372,12 +354,14 @@ static void judge_unexpected(const struct model_result *result, uint32_t at, boo
 }
 
 int scenario_evaluate(const struct scenario *scenario, const struct model_result *result,
-                      int64_t faultless_ns, struct scenario_verdict *verdict)
+                      int64_t faultless_ns, uint64_t accepted_causes,
+                      struct scenario_verdict *verdict)
 {
+    const bool is_rejected = rejects_output(accepted_causes, result);
     bool is_unexpected[MODEL_FINDINGS_MAX];
     memset(verdict, 0, sizeof(*verdict));
     SIM_ALWAYS(result->n_findings <= MODEL_FINDINGS_MAX);
-    mark_unexpected(scenario, result, is_unexpected);
+    mark_unexpected(scenario, result, is_rejected, is_unexpected);
     size_t count = (size_t)3 + scenario->n_expectations + scenario->n_expected_findings;
     for (uint32_t i = 0; i < result->n_findings; i++) {
         count += is_unexpected[i] ? 1 : 0;
@@ -388,13 +372,13 @@ int scenario_evaluate(const struct scenario *scenario, const struct model_result
     }
     uint32_t n = 0;
     if (scenario->expects_outcome) {
-        judge_outcome(scenario, result, &verdict->outcomes[n++]);
+        judge_outcome(scenario, result, is_rejected, &verdict->outcomes[n++]);
     }
     if (scenario->expects_state || !scenario->expects_outcome) {
         judge_state(scenario, result, &verdict->outcomes[n++]);
     }
     // A written outcome has already failed a job that finished with wrong output.
-    if (!scenario->expects_outcome && rejects_output(scenario, result)) {
+    if (!scenario->expects_outcome && is_rejected) {
         fail_output(&verdict->outcomes[n++]);
     }
     for (uint32_t i = 0; i < scenario->n_expectations; i++) {

@@ -202,6 +202,12 @@ static void put_scenario(const struct scenario *scenario, struct util_json *json
     }
     util_text_add(&text, "config: {");
     add_options(scenario, SCENARIO_GIVEN, SCENARIO_BASE, &text);
+    for (enum model_root_cause cause = 0; cause < MODEL_ROOT_COUNT; cause++) {
+        if ((loader->fixed_rules >> cause & 1) != 0) {
+            util_text_format(&text, "# recoup: allow %s until 9999-12-31, as in the job's files\n",
+                             model_root_cause_name(cause));
+        }
+    }
     put_file(json, SCENARIO_NAME, &text);
 }
 

@@ -17,11 +17,13 @@ struct scenario_node;
 #define SCENARIO_SPECULATION_KEY "execution.batch.speculative.enabled"
 #define SCENARIO_BLOCK_DURATION_KEY "execution.batch.speculative.block-slow-node-duration"
 #define SCENARIO_SQL_PARALLELISM_KEY "table.exec.resource.default-parallelism"
+#define SCENARIO_RESTART_FAILED_KEY "kubernetes.operator.job.restart.failed"
 #define SCENARIO_REMOTE_TIER_KEY                                                                   \
     "taskmanager.network.hybrid-shuffle.external-remote-tier-factory.class"
 
 #define SCENARIO_REMOTE_THREADS_MIN_KEY "pekko.remote-fork-join-executor.parallelism-min"
 #define SCENARIO_REMOTE_THREADS_MAX_KEY "pekko.remote-fork-join-executor.parallelism-max"
+#define SCENARIO_SLOTS_KEY "taskmanager.numberOfTaskSlots"
 #define SCENARIO_SLOT_LIMIT_KEY "slotmanager.number-of-slots.max"
 
 // The default of both Flink's attempts on YARN and YARN's cap, and the time for which one counts.

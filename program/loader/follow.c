@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What follows from Flink's configuration for the rest of the world: the storage of its directory
-// and, where a whole file was read (config-file), Flink's default for what it lacks. Sections that
-// the scenario gives itself are left alone.
+// and, where a whole file was read (config-file), Flink's default for what it lacks. A key that the
+// scenario gives itself is merged with that.
 #include <string.h>
 
-#include "loader/flink_keys.h"
-#include "loader/loader.h"
+#include "loader/flink/facts.h"
 #include "loader/storage_profiles.h"
 
-static struct scenario_node *follow(struct scenario_loader *loader, const char *key,
-                                    const char *text, const char *detail, const char *source)
+struct scenario_node *scenario_follow(struct scenario_loader *loader, const char *key,
+                                      const char *text, const char *detail, const char *source)
 {
     struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
     note->detail = detail;
@@ -21,40 +20,26 @@ static struct scenario_node *follow(struct scenario_loader *loader, const char *
     return node;
 }
 
-// Without high availability, YARN makes only one attempt unless it is told otherwise.
-static bool is_restarted(const struct scenario_loader *loader, const struct scenario_node *config)
+static void merge_storage(struct scenario_loader *loader, const struct scenario_node *directory,
+                          const struct scenario_storage_scheme *scheme)
 {
-    const struct scenario_node *attempts =
-        scenario_config_node(config, "yarn.application-attempts");
-    if (strncmp(loader->preset, "yarn", 4) == 0) {
-        return attempts != NULL && strcmp(attempts->text, "1") != 0;
+    const struct scenario_node *storage = scenario_node_find(loader->root, "storage");
+    const struct scenario_node *stated = storage != NULL && storage->kind == SCENARIO_NODE_MAP
+                                             ? scenario_node_find(storage, "profile")
+                                             : storage;
+    int64_t kind = 0;
+    if (stated == NULL || stated->kind != SCENARIO_NODE_SCALAR ||
+        !scenario_scalar_read(scenario_options_find(SCENARIO_SECTION_STORAGE, "profile"),
+                              stated->text, &kind)) {
+        return;
     }
-    return config->cluster->restart.kind != CONFIG_RESTART_NEVER;
-}
-
-// Without an election nobody takes over. A session's job ends with its master. An application
-// starts from the beginning if the platform restarts its master.
-static void follow_no_election(struct scenario_loader *loader, const struct scenario_node *config)
-{
-    static const char key[] = "high-availability.type";
-    const struct scenario_node *type = scenario_config_node(config, key);
-    // An absent option has no line to quote.
-    struct scenario_place place =
-        type != NULL ? type->place : scenario_file_place(config->place.file);
-    const char *state = type != NULL ? "NONE" : "not set";
-    if (config->cluster->mode == CONFIG_MODE_APPLICATION && is_restarted(loader, config)) {
-        (void)follow(loader, "ha", "{detect: 0 s}", "config-file: no high-availability",
-                     "the platform restarts an application's JobManager");
-        loader->starts_over = true;
-        scenario_warning(loader, place,
-                         "%s is %s, so the application restarts from the beginning after each "
-                         "JobManager failure",
-                         key, state);
-    } else {
-        (void)follow(loader, "ha", "none", "config-file: no high-availability",
-                     "Flink's default, NONE");
-        scenario_warning(loader, place, "%s is %s, so a JobManager failure ends the job", key,
-                         state);
+    struct scenario_evidence shown = scenario_option_evidence(
+        loader, directory, scenario_print(&loader->memory, "on %s://", scheme->scheme));
+    shown.value = scheme->written;
+    shown.agrees = !scenario_storage_contradicts((enum model_storage_kind)kind, scheme);
+    shown.is_guess = scheme->source != NULL; // Recoup only assumes the profile of this scheme
+    if (scenario_merge_fact(loader, SCENARIO_FACT_STORAGE, stated, &shown)) {
+        scenario_node_remove(loader->root, "storage");
     }
 }
 
@@ -65,10 +50,13 @@ static void follow_storage(struct scenario_loader *loader, const struct scenario
     const struct scenario_storage_scheme *scheme =
         node != NULL && node->kind == SCENARIO_NODE_SCALAR ? scenario_storage_scheme_of(node->text)
                                                            : NULL;
+    if (scheme != NULL) {
+        merge_storage(loader, node, scheme);
+    }
     if (scheme != NULL && scheme->source != NULL &&
         scenario_node_find(loader->root, "storage") == NULL) {
-        struct scenario_node *storage = follow(loader, "storage", scheme->written,
-                                               "high-availability.storageDir", scheme->source);
+        struct scenario_node *storage = scenario_follow(
+            loader, "storage", scheme->written, "high-availability.storageDir", scheme->source);
         struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
         *note = *storage->note;
         note->assumed = true;
@@ -80,8 +68,8 @@ static void follow_storage(struct scenario_loader *loader, const struct scenario
 }
 
 // The result becomes part of its section, so that an exported or simplified scenario keeps it.
-static void follow_member(struct scenario_loader *loader, struct scenario_node *section,
-                          const char *key, const char *text, const char *detail)
+void scenario_follow_member(struct scenario_loader *loader, struct scenario_node *section,
+                            const char *key, const char *text, const char *detail)
 {
     if (section->kind == SCENARIO_NODE_MAP && scenario_node_find(section, key) == NULL) {
         struct scenario_note *note = scenario_allocate(&loader->memory, sizeof(*note));
@@ -96,8 +84,34 @@ static void follow_master(struct scenario_loader *loader, const char *key, const
                           const char *detail)
 {
     struct scenario_node *master = scenario_node_find(loader->root, "master");
-    follow_member(loader, master != NULL ? master : follow(loader, "master", "{}", detail, NULL),
-                  key, text, detail);
+    if (master == NULL) {
+        master = scenario_follow(loader, "master", "{}", detail, NULL);
+    }
+    scenario_follow_member(loader, master, key, text, detail);
+}
+
+static const struct scenario_node *find_in_master(struct scenario_loader *loader, const char *key)
+{
+    const struct scenario_node *master = scenario_node_find(loader->root, "master");
+    return master != NULL && master->kind == SCENARIO_NODE_MAP ? scenario_node_find(master, key)
+                                                               : NULL;
+}
+
+// Removes a key of `master` if the files' value counts instead. Unless `shown` agrees already, it
+// does so only with the same text.
+static void merge_master(struct scenario_loader *loader, enum scenario_fact fact, const char *key,
+                         struct scenario_evidence shown)
+{
+    const struct scenario_node *stated = find_in_master(loader, key);
+    if (stated == NULL) {
+        return;
+    }
+    shown.rank = scenario_rank_of_files(loader);
+    shown.agrees = shown.agrees || (stated->kind == SCENARIO_NODE_SCALAR &&
+                                    scenario_choice_index(shown.value, stated->text, true) == 0);
+    if (scenario_merge_fact(loader, fact, stated, &shown)) {
+        scenario_node_remove(scenario_node_find(loader->root, "master"), key);
+    }
 }
 
 // Where Flink starts its own TaskManagers, the platform tells it of their exits.
@@ -105,11 +119,12 @@ static void follow_exit_notice(struct scenario_loader *loader, const struct scen
 {
     struct scenario_node *cluster = scenario_node_find(loader->root, "cluster");
     if (cluster != NULL && strncmp(loader->preset, "yarn", strlen("yarn")) == 0) {
-        follow_member(loader, cluster, "exit-notice", "{uniform: {from: 0 s, to: 5 s}}",
-                      "YARN's heartbeat interval");
+        scenario_follow_member(loader, cluster, "exit-notice", "{uniform: {from: 0 s, to: 5 s}}",
+                               "YARN's heartbeat interval");
     } else if (cluster != NULL && config != NULL && config->cluster != NULL &&
                scenario_flink_starts_workers(config->cluster)) {
-        follow_member(loader, cluster, "exit-notice", "1 s", "config-file: native Kubernetes");
+        scenario_follow_member(loader, cluster, "exit-notice", "1 s",
+                               "config-file: native Kubernetes");
     }
 }
 
@@ -118,22 +133,66 @@ static void follow_process(struct scenario_loader *loader, const struct config *
     bool is_container =
         config_is_for_kubernetes(cluster) || strncmp(loader->preset, "kubernetes", 10) == 0;
     bool is_pid_1 = is_container && cluster->process_namespace != CONFIG_NAMESPACE_SHARED;
+    // An image can start the JVM as a child of another process, so only this option is evidence.
+    if (cluster->process_namespace == CONFIG_NAMESPACE_SHARED) {
+        merge_master(loader, SCENARIO_FACT_PID_1, "pid-1",
+                     (struct scenario_evidence){.value = "false",
+                                                .clause = "the pod has shareProcessNamespace",
+                                                .place = cluster->namespace_place});
+    }
     follow_master(loader, "pid-1", is_pid_1 ? "true" : "false",
                   !is_container ? "config-file: not a Kubernetes manifest"
                   : is_pid_1    ? "config-file: no shareProcessNamespace"
                                 : "config-file: shareProcessNamespace");
-    if (cluster->restart.kind == CONFIG_RESTART_NEVER) {
+}
+
+static void follow_restart(struct scenario_loader *loader, const struct config *cluster)
+{
+    const struct config_restart *restart = &cluster->restart;
+    // If the file states no policy, something outside it may restart the JobManager.
+    struct scenario_evidence shown = {
+        .value = "never",
+        .clause = "nothing starts another JobManager",
+        .place = {restart->file != NULL ? restart->file : cluster->path, restart->line},
+        .is_guess = restart->is_default};
+    if (restart->kind == CONFIG_RESTART_NEVER) {
+        merge_master(loader, SCENARIO_FACT_RESTART, "restart", shown);
         follow_master(loader, "restart", "never", "config-file: restart policy");
     }
-    if (cluster->restart.kind >= CONFIG_RESTART_SAME_NODE) {
+    if (restart->kind >= CONFIG_RESTART_SAME_NODE) {
+        shown.clause = "nothing starts a JobManager on another node";
+        merge_master(loader, SCENARIO_FACT_REPLACE, "replace", shown);
         follow_master(loader, "replace", "never", "config-file: restart policy");
     }
+}
+
+static void merge_timeout(struct scenario_loader *loader, enum scenario_fact fact, const char *key,
+                          const char *master_key, const struct scenario_flink_value *own)
+{
+    const struct config *cluster = scenario_config_file(loader);
+    const struct scenario_node *stated = find_in_master(loader, master_key);
+    char text[SCENARIO_UNITS_TEXT];
+    int64_t stated_ns = 0;
+    if (stated == NULL || stated->kind != SCENARIO_NODE_SCALAR || own->is_wrong ||
+        scenario_units_duration(stated->text, &stated_ns) != SCENARIO_UNITS_OK ||
+        !(own->is_set || scenario_shows_all_options(cluster))) {
+        return;
+    }
+    scenario_units_duration_text(own->number, text);
+    merge_master(
+        loader, fact, master_key,
+        (struct scenario_evidence){
+            .value = text,
+            .clause = scenario_print(&loader->memory, "the JobManager's %s is %s", key, text),
+            .place = own->is_set ? config_place_of(cluster, own->setting)
+                                 : (struct config_place){cluster->path, cluster->line},
+            .agrees = stated_ns == own->number});
 }
 
 // The option `key` is the TaskManagers' value, and `master_key` gets the JobManager's. The
 // scenario's own option replaces those of both roles.
 static void follow_timeout(struct scenario_loader *loader, const struct scenario_node *config,
-                           const char *key, const char *master_key)
+                           enum scenario_fact fact, const char *key, const char *master_key)
 {
     const struct scenario_node *node = scenario_config_node(config, key);
     const struct scenario_flink_value own =
@@ -141,7 +200,11 @@ static void follow_timeout(struct scenario_loader *loader, const struct scenario
     const struct scenario_flink_value workers =
         scenario_flink_value(config->cluster, scenario_flink_reader(config->cluster, key), key);
     char text[SCENARIO_UNITS_TEXT];
-    if ((node != NULL && !node->from_file) || own.number == workers.number || workers.is_wrong) {
+    if (node != NULL && !node->from_file) {
+        return;
+    }
+    merge_timeout(loader, fact, key, master_key, &own);
+    if (own.number == workers.number || workers.is_wrong) {
         return;
     }
     if (own.is_wrong) {
@@ -179,19 +242,16 @@ void scenario_follow_config(struct scenario_loader *loader, const struct scenari
 {
     follow_storage(loader, config);
     follow_exit_notice(loader, config);
-    if (config == NULL || config->cluster == NULL) {
-        return;
+    if (config != NULL && config->cluster != NULL) {
+        loader->draft.standby = config->cluster->masters > 1;
+        follow_process(loader, config->cluster);
+        follow_restart(loader, config->cluster);
+        follow_timeout(loader, config, SCENARIO_FACT_HEARTBEAT_TIMEOUT, "heartbeat.timeout",
+                       "heartbeat-timeout");
+        follow_timeout(loader, config, SCENARIO_FACT_ASK_TIMEOUT, "pekko.ask.timeout",
+                       "ask-timeout");
     }
-    loader->draft.standby = config->cluster->masters > 1;
-    follow_process(loader, config->cluster);
-    follow_timeout(loader, config, "heartbeat.timeout", "heartbeat-timeout");
-    follow_timeout(loader, config, "pekko.ask.timeout", "ask-timeout");
-    const struct scenario_node *type = scenario_config_node(config, "high-availability.type");
-    bool none = type == NULL || (type->kind == SCENARIO_NODE_SCALAR &&
-                                 scenario_choice_index("none", type->text, true) == 0);
-    if (none && scenario_node_find(loader->root, "ha") == NULL) {
-        follow_no_election(loader, config);
-    }
+    scenario_merge_election(loader, config);
 }
 
 // --- the platform --------------------------------------------------------------------------------
@@ -210,21 +270,25 @@ void scenario_select_value(struct scenario_loader *loader, const char *key, cons
     scenario_node_put(loader->root, node);
 }
 
-// --set wins over the file. The file wins over the scenario only if --config names it, and it
-// leaves a preset for Kubernetes or for standalone processes alone unless it shows YARN.
+// Every preset but YARN's can describe processes on Kubernetes.
 static void follow_preset(struct scenario_loader *loader, const struct config *cluster)
 {
-    const struct scenario_node *preset = scenario_node_find(loader->root, "preset");
-    enum config_platform platform = config_platform(cluster);
-    if (loader->has_set_preset ||
-        (preset != NULL && (!loader->has_set_config || preset->kind != SCENARIO_NODE_SCALAR))) {
+    const struct scenario_node *stated = scenario_node_find(loader->root, "preset");
+    const bool is_yarn = config_is_for_yarn(cluster);
+    if ((!is_yarn && !config_is_for_kubernetes(cluster)) ||
+        (stated != NULL && (stated->kind != SCENARIO_NODE_SCALAR ||
+                            scenario_choice_index(SCENARIO_PRESETS, stated->text, false) < 0))) {
         return;
     }
-    if (platform == CONFIG_PLATFORM_YARN) {
-        scenario_select_value(loader, "preset", "yarn-zookeeper", "config-file");
-    } else if (platform == CONFIG_PLATFORM_KUBERNETES &&
-               (preset == NULL || strncmp(preset->text, "yarn", strlen("yarn")) == 0)) {
-        scenario_select_value(loader, "preset", "kubernetes", "config-file");
+    struct scenario_evidence shown = {
+        .value = is_yarn ? "yarn-zookeeper" : "kubernetes",
+        .clause = is_yarn ? "the configuration is for YARN" : "the configuration is for Kubernetes",
+        .rank = scenario_rank_of_files(loader),
+        .agrees =
+            stated != NULL && (strncmp(stated->text, "yarn", strlen("yarn")) == 0) == is_yarn};
+    shown.is_guess = !config_shows_platform(cluster, &shown.place);
+    if (scenario_merge_fact(loader, SCENARIO_FACT_PRESET, stated, &shown)) {
+        scenario_select_value(loader, "preset", shown.value, "config-file");
     }
 }
 

@@ -77,6 +77,7 @@ struct scenario_node {
     const struct scenario_note *note;  // of a default or preset
     const struct config *cluster;      // of `config`: what its config-file describes, else NULL
     const struct scenario_file *named_file; // of `base`
+    bool is_set;                            // by --set, a sweep's axis or a fix
     bool from_file;                    // below `config`: it stands in config-file
     uint32_t outer;                    // below `config`: bytes of `key` from the maps around it
     struct scenario_node *first, *last, *next;
@@ -167,9 +168,11 @@ struct scenario_draft {
 struct scenario_loader {
     bool is_bound;       // each value is valid by itself, and only their combination may not be
     bool lacked_profile; // before an override
-    // By --set, --config or a sweep:
-    bool states_transaction_timeout; // a stage does
-    bool has_set_profile, has_set_release, has_set_preset, has_set_config;
+    bool has_set_config; // --config or a sweep has replaced the configuration
+    bool is_merged;      // as in struct scenario_overrides
+    uint64_t fixed_rules; // a bit for each root cause that a comment has turned off
+    const struct config *config_so_far;
+    struct scenario_tried_value *tried_values;
     struct scenario_memory memory;
     struct scenario *scenario;
     struct scenario_draft draft;
@@ -463,6 +466,8 @@ void scenario_record_unkeyed(struct scenario_loader *loader, const char *path, c
 void scenario_record(struct scenario_loader *loader, const char *path, const char *value,
                      const struct scenario_node *node);
 const char *scenario_key_path(struct scenario_loader *loader, const char *path, const char *key);
+// Whether the preset with this name has a standby JobManager.
+bool scenario_preset_has_standby(const char *preset);
 // The preset's node for `path`; NULL if presets say nothing about it.
 struct scenario_node *scenario_preset_node(struct scenario_loader *loader, const char *path);
 
@@ -472,6 +477,10 @@ void scenario_bind_config(struct scenario_loader *loader, const struct scenario_
 void scenario_bind_submission(struct scenario_loader *loader, const struct scenario_node *config);
 // Reduces the bound cluster to the slots that Flink's options allow.
 void scenario_limit_slots(struct scenario_loader *loader);
+// Names the differences between that cluster and the one of the configuration.
+void scenario_merge_cluster(struct scenario_loader *loader);
+// Whether a configuration, which may be NULL, has Flink's default for each option that it lacks.
+bool scenario_shows_all_options(const struct config *cluster);
 void scenario_bind_job(struct scenario_loader *loader, const struct scenario_node *map);
 // Divides the work of a bound stage with recorded-parallelism among its actual subtasks.
 void scenario_apply_recorded(struct scenario_loader *loader, const struct scenario_node *map,
@@ -488,6 +497,12 @@ const struct scenario_node *scenario_find_source(struct scenario_loader *loader,
 const struct scenario_node *scenario_find_sink(struct scenario_loader *loader,
                                                const struct scenario_node *map,
                                                const struct model_stage *stage);
+// The first item of job.stages, which must be a list. The items are not yet checked.
+const struct scenario_node *scenario_first_stage(const struct scenario_loader *loader);
+// Whether no later item reads the stage at `map`.
+bool scenario_is_last_stage(const struct scenario_node *map);
+// Whether the scripts show the kind of every source.
+bool scenario_shows_all_sources(const struct config *file);
 // Whether the scenario itself gives a stage this `sink`.
 bool scenario_stage_names_sink(const struct scenario_loader *loader,
                                const struct scenario_connector *sink);
@@ -559,6 +574,10 @@ void scenario_select_value(struct scenario_loader *loader, const char *key, cons
                            const char *origin);
 // Decides between flink-release and the configuration's version, and selects their profile.
 void scenario_follow_release(struct scenario_loader *loader);
+// Merges `ha` with high-availability.type, and follows a configuration without an election.
+void scenario_merge_election(struct scenario_loader *loader, const struct scenario_node *config);
+// Removes what `ha` says of the kind of election, but not its parameters. Returns whether it did.
+bool scenario_drop_election(struct scenario_node *root);
 // Whether the simulated release has a defect.
 enum flink_exposure scenario_exposure_to(const struct scenario_loader *loader,
                                          const struct flink_defect *defect);
@@ -571,6 +590,12 @@ void scenario_bind_commit(struct scenario_loader *loader, const struct scenario_
 void scenario_find_writers(struct model_stage *stages, uint32_t n_stages);
 // Binds job.resubmission, after all stages.
 void scenario_bind_resubmission(struct scenario_loader *loader, struct model_stage *stages);
+// Adds a top-level key, or a member of a section that lacks it, as following from the
+// configuration. `detail` and `source` are those of its note.
+struct scenario_node *scenario_follow(struct scenario_loader *loader, const char *key,
+                                      const char *text, const char *detail, const char *source);
+void scenario_follow_member(struct scenario_loader *loader, struct scenario_node *section,
+                            const char *key, const char *text, const char *detail);
 // What follows from `config` where it came from a whole file (follow.c).
 void scenario_follow_config(struct scenario_loader *loader, const struct scenario_node *config);
 // Applies an option that says how JobManagers are started. Returns whether it has an effect.
@@ -609,6 +634,8 @@ void scenario_check_differences(struct scenario_loader *loader);
 
 // What config-file describes; NULL without one.
 const struct config *scenario_config_file(const struct scenario_loader *loader);
+// That file with the scenario's own options, comments and release, for use while the job is bound.
+const struct config *scenario_config_so_far(struct scenario_loader *loader);
 // The value of scenario.flink for the node `config`, which may be NULL. The job must be bound.
 const struct config *scenario_config_combine(struct scenario_loader *loader,
                                              const struct scenario_node *config);

@@ -91,20 +91,18 @@ void scenario_expectation_value(const struct scenario_expectation *expectation, 
 
 // Whether `expect` accepts any wrong output.
 bool scenario_allows_wrong_output(const struct scenario *scenario);
-// Returns the causes whose wrong output the files accept, with the bit 1 << cause for each. Those
-// are all if `expect` allows it, and otherwise the rules of the comments that have not expired.
-uint64_t scenario_accepted_causes(const struct scenario *scenario);
-// Whether SINK-TWICE is among them.
+// Whether `expect` or a comment that has not expired accepts the duplicates of SINK-TWICE.
 bool scenario_accepts_duplicates(const struct scenario *scenario);
 // Returns the cause under which a run's wrong output must be accepted. Accepted duplicates of a
 // sink cover no missing rows.
 enum model_root_cause scenario_output_cause(enum model_root_cause cause, bool lacks_rows);
 
 // Judges a run by the scenario's expectations and the default ones (the job finishes, its output is
-// right, no findings). Returns 0 or SCENARIO_ENOMEM; `verdict` is to be released.
+// right, no findings). `accepted_causes` are those of hazard_accepted_causes.
+// Returns 0 or SCENARIO_ENOMEM; `verdict` is to be released.
 [[nodiscard]] int scenario_evaluate(const struct scenario *scenario,
                                     const struct model_result *result, int64_t faultless_ns,
-                                    struct scenario_verdict *verdict);
+                                    uint64_t accepted_causes, struct scenario_verdict *verdict);
 void scenario_verdict_release(struct scenario_verdict *verdict);  // accepts a zeroed verdict
 
 #endif

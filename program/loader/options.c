@@ -68,9 +68,11 @@ static const struct scenario_option rows[] = {
      "The JobManagers.", NULL},
     {SCENARIO_SECTION_ROOT, "ha", SCENARIO_SPECIAL, "kubernetes, zookeeper, none or a map", 0, 0,
      NULL, SCENARIO_PRESET_ROW, NONE, NONE,
-     "Leader election. high-availability.type overrides the preset.", NULL},
-    {SCENARIO_SECTION_ROOT, "storage", SCENARIO_SPECIAL,
-     MODEL_STORAGES(STORAGE_WORD) "or a map", 0, 0, NULL, SCENARIO_PRESET_ROW, NONE, NONE,
+     "Leader election. high-availability.type overrides the preset. Only `type` or `detect` "
+     "selects an election; the other keys of the map never turn one on.",
+     NULL},
+    {SCENARIO_SECTION_ROOT, "storage", SCENARIO_SPECIAL, MODEL_STORAGES(STORAGE_WORD) "or a map", 0,
+     0, NULL, SCENARIO_PRESET_ROW, NONE, NONE,
      "Storage of the event log. The scheme of high-availability.storageDir overrides the preset.",
      NULL},
     {SCENARIO_SECTION_ROOT, "network", SCENARIO_MAP, NULL, 0, 0, NULL, 0, NONE, NONE,
@@ -259,8 +261,9 @@ static const struct scenario_option rows[] = {
      NULL},
     {SCENARIO_SECTION_STAGE, "transaction-timeout", SCENARIO_DURATION, NULL, 1, TIME_MAX, NULL, 0,
      NONE, NONE,
-     "With the sink kafka-exactly-once: its transaction.timeout.ms. A writer that started longer "
-     "before its commit loses its rows (KAFKA-TIMEOUT). The default is the SQL script's, or 1 h.",
+     "With a Kafka sink that has transactions: its transaction.timeout.ms. A writer that started "
+     "longer before its commit loses its rows (KAFKA-TIMEOUT). The default is the SQL script's, or "
+     "1 h.",
      NULL},
     {SCENARIO_SECTION_STAGE, "rerun", SCENARIO_CHOICE, "same|fresh", 0, 0, "same", 0, NONE, NONE,
      "Whether a rerun keeps the first attempt's duration or draws a new one.", NULL},
@@ -463,8 +466,8 @@ static const struct scenario_option rows[] = {
      NULL},
 
     // --- storage ---------------------------------------------------------------------------------
-    {SCENARIO_SECTION_STORAGE, "profile", SCENARIO_CHOICE, &MODEL_STORAGES(STORAGE_CHOICE)[1], 0,
-     0, NULL, SCENARIO_PRESET_ROW, NONE, NONE,
+    {SCENARIO_SECTION_STORAGE, "profile", SCENARIO_CHOICE, &MODEL_STORAGES(STORAGE_CHOICE)[1], 0, 0,
+     NULL, SCENARIO_PRESET_ROW, NONE, NONE,
      "The storage type, which supplies the other defaults; see `recoup list storage`.", NULL},
     {SCENARIO_SECTION_STORAGE, "durable-at", SCENARIO_CHOICE, "flush|sync|close", 0, 0, NULL, 0,
      NONE, NONE, "The operation that makes data survive a crash of its writer.", NULL},

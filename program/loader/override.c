@@ -189,8 +189,9 @@ static struct scenario_node *map_child(const struct path *path, uint32_t i,
                                        struct scenario_node *map)
 {
     struct scenario_node *child = scenario_node_find(map, path->segments[i]);
+    const bool is_ha = strcmp(path->segments[0], "ha") == 0;
     bool shorthand = child != NULL && child->kind == SCENARIO_NODE_SCALAR && i == 0 &&
-                     strcmp(path->segments[0], "storage") == 0;
+                     (is_ha || strcmp(path->segments[0], "storage") == 0);
     if (child != NULL && !shorthand) {
         return child;
     }
@@ -200,7 +201,7 @@ static struct scenario_node *map_child(const struct path *path, uint32_t i,
     made->key_place = segment_place(path, i);
     scenario_node_put(map, made);
     if (shorthand) {
-        child->key = "profile";
+        child->key = is_ha ? "type" : "profile";
         scenario_node_append(made, child);
     }
     return made;
@@ -232,13 +233,20 @@ static void expand_input(struct scenario_loader *loader, struct scenario_node *i
     scenario_node_append(input, from);
 }
 
+// NOLINTNEXTLINE(misc-no-recursion): the loader limits the depth
+static void mark_as_set(struct scenario_node *node)
+{
+    node->is_set = true;
+    for (struct scenario_node *child = node->first; child != NULL; child = child->next) {
+        mark_as_set(child);
+    }
+}
+
 static void path_apply(const struct path *path, struct scenario_node *value)
 {
     struct scenario_node *at = path->loader->root;
     path->loader->lacked_profile |= scenario_node_find(at, "profile") == NULL;
-    path->loader->has_set_profile |= strcmp(path->segments[0], "profile") == 0;
-    path->loader->has_set_release |= strcmp(path->segments[0], FLINK_RELEASE_KEY) == 0;
-    path->loader->has_set_preset |= strcmp(path->segments[0], "preset") == 0;
+    mark_as_set(value);
     path->loader->has_set_config |= strcmp(path->segments[0], "config-file") == 0;
     for (uint32_t i = 0; i < path->count; i++) {
         bool last = i + 1 == path->count;

@@ -83,6 +83,16 @@ const struct scenario_preset_row *scenario_preset_rows_at(uint32_t index)
     return &rows[index];
 }
 
+bool scenario_preset_has_standby(const char *preset)
+{
+    for (uint32_t i = 0; i < scenario_preset_rows_count(); i++) {
+        if (strcmp(rows[i].preset, preset) == 0 && strcmp(rows[i].path, "master.standby") == 0) {
+            return strcmp(rows[i].text, "true") == 0;
+        }
+    }
+    return false;
+}
+
 struct scenario_node *scenario_preset_node(struct scenario_loader *loader, const char *path)
 {
     if (strcmp(path, "master.standby") == 0 && loader->draft.standby) {

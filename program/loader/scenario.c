@@ -109,6 +109,7 @@ void scenario_bind_root(struct scenario_loader *loader)
     scenario_bind_job(loader, scenario_node_find(root, "job"));
     bind_environment_sections(loader);
     scenario_limit_slots(loader);
+    scenario_merge_cluster(loader);
     scenario_bind_environment(loader);
     scenario_bind_history_start(loader);
     scenario_bind_history_period(loader);
@@ -163,6 +164,7 @@ static void load(struct scenario_loader *loader, const char *path, const char *t
 {
     const struct scenario_file *file;
     loader->held = overrides != NULL ? overrides->held : NULL;
+    loader->is_merged = overrides != NULL && overrides->is_merged;
     if (text == NULL) {
         file = scenario_file_read(loader, path, path, SCENARIO_FILE_BYTES_MAX, scenario_no_place());
     } else if (size > SCENARIO_FILE_BYTES_MAX) {

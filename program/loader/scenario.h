@@ -18,6 +18,7 @@
 #include "util/text.h"
 
 #define SCENARIO_ERRORS_MAX 20u
+#define SCENARIO_IMPORT_MARK "# Written by recoup import from " // begins such a file
 #define SCENARIO_SESSION_GRANTED_S 40 // the default of ha.session-granted-max
 
 // One message about the input. `file` is the path as given ("--set" and "--fault" for overrides).
@@ -74,7 +75,19 @@ struct scenario_expectation {
     struct scenario_statistic statistic; // with that name
 };
 
+// A key with which the scenario may try another value than its cluster has: cluster.slots,
+// cluster.workers, master.standby or profile.
+struct scenario_tried_value {
+    const char *key;
+    const char *stated; // by the scenario; "" if it has none
+    const char *shown;  // by its other files; "" if they show none
+    const char *path;   // where they do
+    uint32_t line;
+    bool differs;
+};
+
 struct config;
+struct config_sink;
 
 struct scenario {
     struct model_config config;
@@ -112,6 +125,10 @@ struct scenario {
     const struct config *cluster; // what `config-file` describes; NULL without one
     const char *missing;          // what that file does not show, as a phrase; NULL: nothing
     bool has_script_sink, has_script_overwrite; // a SQL script supplies `sink`, or job.overwrite
+    const struct config_sink *open_table; // a script's table whose template no key settles; or NULL
+    const struct scenario_tried_value *tried_values;
+    uint32_t n_tried_values;
+    bool has_election_parameters; // `ha` has further keys than `type` or `detect`
     const char *no_recovery;      // why Flink cannot recover this job, as a clause; or NULL
     const char *const *config_paths; // its file and overlays, in order, as they were opened
     uint32_t n_config_paths;
@@ -144,6 +161,7 @@ struct scenario_overrides {
     uint64_t seed;
     const struct util_text *text;           // replaces the content of the file; may be NULL
     const struct scenario_failure *failure; // replaces the JobManager faults; may be NULL
+    bool is_merged; // scenario_export has written it, so its keys have the merged values
     const struct util_held *held;           // read instead of files of these names; may be NULL
     char today[UTIL_DATE_TEXT]; // "2027-01-31"; "": comments that accept a risk do not expire
 };

@@ -246,11 +246,13 @@ static void check_script(struct scenario_loader *loader, const struct config *fi
         check_script_sink(loader, file, at);
     }
     check_input_format(loader, file);
-    if (script->has_unread_timeout && !loader->states_transaction_timeout) {
+    if (loader->scenario->open_table != NULL) {
         add_damage(loader,
-                   "the script's transaction.timeout.ms is not a number, so its rows may expire "
-                   "(KAFKA-TIMEOUT)",
-                   "give the sink's stage a 'transaction-timeout'");
+                   scenario_print(&loader->memory,
+                                  "the value of the script's %s is unknown, so the runs may not "
+                                  "show what happens to its rows (TEMPLATE)",
+                                  config_sink_template(file, loader->scenario->open_table)),
+                   NULL);
     }
     if ((sql->is_embedded || sql->starts_client) && !config_has_sql_layer(file)) {
         add_damage(loader,
@@ -262,11 +264,6 @@ static void check_script(struct scenario_loader *loader, const struct config *fi
         add_damage(loader, "a rerun can skip rows, which the runs do not show (KAFKA-OFFSETS)",
                    NULL);
     }
-    if (script->transaction_timeout_ns != 0 && script_has_sink(file, "kafka-upsert")) {
-        add_damage(loader,
-                   "an upsert's transaction can expire, which the runs do not show (KAFKA-TIMEOUT)",
-                   NULL);
-    }
     if (is_recovered && script->deletion.line != 0 && file->mode == CONFIG_MODE_APPLICATION) {
         add_damage(loader, "a failover can lose rows, which the runs do not show (MAIN-AGAIN)",
                    NULL);
@@ -275,12 +272,11 @@ static void check_script(struct scenario_loader *loader, const struct config *fi
 
 void scenario_check_unsimulated(struct scenario_loader *loader)
 {
-    const struct config *file = scenario_config_file(loader);
     check_overwrite(loader);
     check_stages(loader);
     check_hangs(loader);
-    if (file != NULL) {
+    if (scenario_config_file(loader) != NULL) {
         check_templates(loader);
-        check_script(loader, file);
+        check_script(loader, scenario_config_so_far(loader));
     }
 }

@@ -108,9 +108,9 @@ class Expectations(unittest.TestCase):
         self.assertIn('exponential-delay', self.recoup('run', code=1))
 
     def test_a_sink_that_is_not_simulated_leaves_the_outcome_open(self):
-        self.job.write_text(WRITER.replace('kafka', 'hudi') % 'fixed-delay' + FINISHED)
+        self.job.write_text(WRITER.replace('kafka', 'delta') % 'fixed-delay' + FINISHED)
         for words in ('run',), ('run', '--runs', '2'), ('check',):
-            self.assertRegex(self.recoup(*words, code=4), 'outcome: not tested, .*hudi')
+            self.assertRegex(self.recoup(*words, code=4), 'outcome: not tested, .*delta')
 
     def test_an_unstated_heap_that_is_too_small_leaves_the_outcome_open(self):
         job = RIGHT.replace('filesystem', 'filesystem, splits: 40, split-state: 40 mb')

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A small job on a healthy cluster, and SQL scripts that write to each kind of sink."""
 import pathlib
+import re
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -17,6 +18,10 @@ APPLICATION = {'execution.target': 'kubernetes-application'}
 # Iceberg's Sink V2 passes only if the release is known.
 RELEASE = {'kubernetes.container.image.ref': 'flink:1.20.5'}
 OFF = {RECOVERY: 'false'}
+TIER = {'taskmanager.network.hybrid-shuffle.external-remote-tier-factory.class':
+        'org.apache.celeborn.plugin.flink.tiered.CelebornTierFactory',
+        'execution.batch-shuffle-mode': 'ALL_EXCHANGES_HYBRID_FULL',
+        'jobmanager.partition.hybrid.partition-data-consume-constraint': 'ALL_PRODUCERS_FINISHED'}
 JOB = """version: 1
 name: job
 profile: flink-1.20
@@ -52,6 +57,9 @@ class OutputCase(Case):
         lines = (f'{key}: {value}\n' for key, value in (HEALTHY | (options or {})).items() if value)
         self.user.write('flink.yaml', ''.join(lines))
         self.user.write('job.sql', script or SOURCE)
+        # The script decides the source, unless it only reads files.
+        if re.search(r"TABLE s \(n INT\) WITH \('connector' = '(upsert-)?kafka'", script):
+            job = job.replace(', source: {connector: filesystem}', '')
         self.user.write('job.yaml', job)
 
     def lint(self, *changes):
@@ -64,7 +72,7 @@ class OutputCase(Case):
 
     def codes(self, *options):
         """The exit codes of `lint` with and without the job."""
-        return tuple(self.user.run('lint', *options, *files, codes=(0, 1)).returncode
+        return tuple(self.user.run('lint', *options, *files, codes=(0, 1, 4)).returncode
                      for files in (['job.yaml'], ['--config=flink.yaml', '--overlay=job.sql']))
 
     def strict(self):

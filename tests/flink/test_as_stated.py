@@ -42,12 +42,14 @@ class Scripts(Case):
         self.fingerprint('--set=job.stages.scan.source.connector=kafka')
 
     def test_an_input_format_that_no_stage_has_is_refused(self):
-        for sql, job, remedy in (('hbase-2.2', JOB, 'input-format'), ('jdbc', SKETCH, 'other')):
-            self.given(reading(sql), job=job)
-            self.assertIn(f'connector: {remedy}', self.refusal())
-            self.fingerprint(f'--set=job.stages.scan.source.connector={remedy}')
-            self.given(reading(sql), OFF, job)
-            self.fingerprint()
+        self.given(reading('hbase-2.2'))
+        self.assertIn('but the script reads hbase', self.refusal())
+        self.fingerprint('--set=job.stages.scan.source.connector=input-format')
+        self.given(reading('jdbc'), job=SKETCH)
+        self.assertIn('connector: other', self.refusal())
+        self.fingerprint('--set=job.stages.scan.source.connector=other')
+        self.given(reading('jdbc'), OFF, SKETCH)
+        self.fingerprint()
 
     def test_an_overwrite_needs_the_time_of_its_publication(self):
         self.given(table('filesystem') + OVERWRITE, job=JOB.replace('  publish: 10 s\n', ''))
@@ -68,8 +70,8 @@ class Scripts(Case):
     def test_damage_that_no_run_shows_cannot_confirm_an_outcome(self):
         for script, options, job, code in (
                 (SOURCE + PAIMON + INTO, {}, JOB, 0),
-                (table('hudi') + INTO, {}, JOB, 4),
-                ('', {}, JOB.replace('write,', 'write, sink: hudi,'), 4),
+                (table('delta') + INTO, {}, JOB, 4),
+                ('', {}, JOB.replace('write,', 'write, sink: delta,'), 4),
                 (catalog('iceberg') + OVERWRITE, {}, JOB, 1),
                 (catalog('iceberg') + OVERWRITE, OFF, JOB, 0),
                 ('', {}, JOB.replace('job:\n', 'job:\n  caches-result: true\n'), 4),

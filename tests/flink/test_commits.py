@@ -69,7 +69,7 @@ class Transactions(ReleaseCase):
         for value in '${TIMEOUT}', '15 min':
             self.user.write('job.sql', (TOPIC % ('exactly-once', 777)).replace('777', value))
             arguments = 'run', 'job.yaml', '--config=job.sql', '--set=expect.outcome=finished'
-            self.assertIn('is not a number', self.screen(*arguments, codes=(4,)))
+            self.assertIn('is not a known value', self.screen(*arguments, codes=(4,)))
             self.screen(*arguments, '--set=job.stages.commit.transaction-timeout=1 h', codes=(0,))
 
     def test_flink_1_commits_nothing_with_any_timeout(self):
@@ -154,7 +154,8 @@ class Tables(ReleaseCase):
 
     def test_an_aggregating_table_adds_its_rows_again(self):
         self.given('paimon')
-        key = ", PRIMARY KEY (n) NOT ENFORCED) WITH ('merge-engine' = 'aggregation'"
+        key = (", PRIMARY KEY (n) NOT ENFORCED) WITH ('merge-engine' = 'aggregation', "
+               "'fields.total.aggregate-function' = 'sum'")
         self.user.write('job.sql', LAKE % {'mode': 'INTO', 'key': key})
         self.assertEqual(self.ending('--config=app.yaml', '--overlay=job.sql', CRASH),
                          'RESUBMITTED')

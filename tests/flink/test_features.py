@@ -2,8 +2,8 @@
 """Features of Flink and of its connectors that break a recovery, and their harmless neighbours."""
 import unittest
 
-from outputs import (APPLICATION, EXACTLY_ONCE, INTO, JOB, KEY, OFF, OVERWRITE, RELEASE, SOURCE,
-                     OutputCase, catalog, table)
+from outputs import (APPLICATION, COMMITTED, EXACTLY_ONCE, INTO, JOB, KEY, OFF, OVERWRITE, RELEASE,
+                     SOURCE, OutputCase, catalog, table)
 
 FLAT = 'CREATE TABLE IF NOT EXISTS t (n INT);\n'
 PARTITIONED = 'CREATE TABLE IF NOT EXISTS t (n INT) PARTITIONED BY (n);\n'
@@ -73,7 +73,7 @@ class Features(OutputCase):
         self.assertEqual(self.issues(), {'ICEBERG-OVERWRITE': 'job-recovery'})
         self.assertEqual((self.codes(), self.advised_recovery()), ((1, 1), 'false'))
         self.given(catalog('iceberg') + FLAT + OVERWRITE)
-        self.assertEqual((self.codes(), self.advised_recovery()), ((0, 0), 'false'))
+        self.assertEqual((self.codes(), self.advised_recovery()), ((4, 4), 'false'))
         self.given(catalog('iceberg') + PARTITIONED + OVERWRITE, OFF)
         self.assertEqual((self.strict(), self.advised_recovery()), ((0, 0), None))
 
@@ -139,7 +139,7 @@ class Features(OutputCase):
                              ['lint', '--strict', '--config=flink.yaml', '--overlay=job.sql']]
             for command in commands:
                 with self.subTest(command, statement=statement, options=options):
-                    done = self.user.run(*command)
+                    done = self.user.run(*command, codes=(4 if command[0] == 'lint' else 0,))
                     screen = (done.stdout + done.stderr).replace('#', '')
                     self.assertIn('Iceberg 1.8 or later', ' '.join(screen.split()))
 
@@ -199,7 +199,7 @@ class Features(OutputCase):
                 [plain, {key: 'false'}, ADAPTIVE.replace('1.20', '2.3')]])
         self.given(assign(CHAINING, 'false') + plain, {}, ADAPTIVE)
         self.assertEqual(self.issues(), {'FORWARD-EDGE': 'job-recovery'})
-        self.assertEqual((self.codes(), self.strict()), ((1, 0), (1, 1)))
+        self.assertEqual((self.codes(), self.strict()), ((1, 4), (1, 1)))
         self.advise('--write')
         self.assertEqual((self.issues(), self.strict()[0]), ({}, 0))
 
@@ -240,7 +240,7 @@ class Features(OutputCase):
         self.assertEqual((self.issues(), self.codes()), ({'KAFKA-OFFSETS': 'any-rerun'}, (1, 1)))
         self.assertIn('list every partition', self.findings()['KAFKA-OFFSETS']['remedy'])
         self.given(script(commits, hint(start, 'specific-offsets')))
-        self.assertEqual((self.severity('KAFKA-OFFSETS'), self.strict()), ('note', (0, 0)))
+        self.assertEqual((self.severity('KAFKA-OFFSETS'), self.strict()), ('note', (4, 4)))
 
     def test_a_kafka_source_that_ends_at_its_offsets(self):
         def script(end, commits='true', source_hint=''):
@@ -296,13 +296,16 @@ class Features(OutputCase):
         transactional = table('upsert-kafka', EXACTLY_ONCE, KEY) + INTO
         hinted = table('upsert-kafka', '', KEY) + insert(hint('sink.semantic', 'exactly-once'))
         plain = table('upsert-kafka', '', KEY) + INTO
-        newer = JOB.replace('flink-1.20', 'flink-2.3')
-        self.expect('KAFKA-EMPTY', [[transactional], [hinted], [transactional, OFF]],
+        older, newer = COMMITTED, COMMITTED.replace('flink-1.20', 'flink-2.3')
+        adaptive = older.replace('  fixed-parallelism: true\n', '').replace(
+            'parallelism: 8', 'parallelism: auto, recorded-parallelism: 8')
+        self.expect('KAFKA-EMPTY',
+                    [[transactional, {}, older], [hinted, {}, older], [transactional, OFF, older]],
                     [[plain], [transactional, {}, newer]])
         self.expect('KAFKA-TIMEOUT', [[transactional, {}, newer], [hinted, {}, newer]],
-                    [[plain, {}, newer], [transactional]])
-        self.expect('SINK-TWICE', [], [[transactional]])
-        self.expect('FORWARD-EDGE', [[transactional, {}, ADAPTIVE]], [[transactional]])
+                    [[plain, {}, newer], [transactional, {}, older]])
+        self.expect('SINK-TWICE', [], [[transactional, {}, older]])
+        self.expect('FORWARD-EDGE', [[transactional, {}, adaptive]], [[transactional, {}, older]])
 
     def test_deletions_that_leave_the_output_alone(self):
         def partitions(dropped, written):

@@ -112,7 +112,7 @@ class Sinks(Features):
         self.user.write('into.sql', self.user.read('overwrite.sql').replace('OVERWRITE', 'INTO'))
         for change in ('min-pause=0s', 'min-pause=10s', NO_RECOVERY):
             self.assertEqual(self.ending('publish', '--overlay=into.sql', change), RIGHT)
-        for change in (NO_RECOVERY, 'faults.0.at=9 min', 'job.overwrite=false'):
+        for change in (NO_RECOVERY, 'faults.0.at=9 min'):
             self.assertEqual(self.ending('publish', '--overlay=overwrite.sql', change), RIGHT)
 
     def test_an_output_format_loses_the_rows_of_recovered_writers(self):

@@ -4,7 +4,7 @@ import re
 import unittest
 
 from outputs import (APPLICATION, COMMITTED, EXACTLY_ONCE, INTO, JOB, KEY, OFF, OVERWRITE, PAUSE,
-                     RECOVERY, ROOT, SOURCE, OutputCase, catalog, table)
+                     RECOVERY, ROOT, SOURCE, TIER, OutputCase, catalog, table)
 
 CREATE = 'CREATE TABLE t (n INT);'
 DROP = f'DROP TABLE IF EXISTS t; {CREATE}{INTO}'
@@ -16,6 +16,7 @@ class RulingOutRecovery(OutputCase):
         'OUTPUT-FORMAT': ('', {}, JOB.replace('write,', 'write, sink: output-format,')),
         'OVERWRITE': ('', {}, JOB.replace('job:\n', 'job:\n  overwrite: true\n')),
         'CACHE-HANG': ('', {}, JOB.replace('job:\n', 'job:\n  caches-result: true\n')),
+        'SHUFFLE-TIER': ('', TIER, JOB),
         'MAIN-AGAIN': (catalog('paimon') + DROP, APPLICATION, JOB),
         'ICEBERG-OVERWRITE': (catalog('iceberg') + OVERWRITE, {}, JOB),
         'PRECOMMIT-COMPACT': (table('paimon', ", 'precommit-compact' = 'true'") + INTO, {}, JOB)}
@@ -65,7 +66,7 @@ class RulingOutRecovery(OutputCase):
         self.assertIn('recovery is off', self.user.run('run', 'job.yaml').stderr)
 
     def test_only_an_overwrite_of_known_files_is_an_error(self):
-        for tables, code in ((table('filesystem'), 1), (catalog('hive'), 1), (SOURCE, 0)):
+        for tables, code in ((table('filesystem'), 1), (catalog('hive'), 1), (SOURCE, 4)):
             self.given(tables + OVERWRITE)
             self.assertIn('MAIN-AGAIN', self.findings()['OVERWRITE']['remedy'])
             self.assertEqual((self.codes(), self.strict()), ((code, code), (1, 1)))
@@ -161,6 +162,8 @@ class Sinks(OutputCase):
                 self.assertEqual(self.sinks(), [sink])
                 # Iceberg's risk is only its final commit, which is a warning.
                 code = int(duplicates and sink != 'iceberg-append')
+                # A table without partitions leaves ICEBERG-OVERWRITE in doubt.
+                code = 4 if sink == 'iceberg-overwrite' else code
                 self.assertEqual(self.codes()[1], code)
                 for found in (self.findings(), self.user.lint('flink.yaml', 'job.sql')):
                     self.assertEqual('SINK-TWICE' in found, duplicates)
@@ -178,7 +181,7 @@ class Sinks(OutputCase):
     def test_the_script_only_refines_a_named_sink(self):
         self.given(table('jdbc', key=KEY) + INTO)
         self.assertEqual(self.sinks('job.stages.write.sink=jdbc'), ['jdbc-upsert'])
-        self.assertEqual(self.sinks('job.stages.write.sink=kafka'), ['kafka'])
+        self.user.run('lint', 'job.yaml', '--set=job.stages.write.sink=kafka', codes=(2,))
 
     def test_kafka_is_not_told_to_compact(self):
         committer = ('    - {name: commit, parallelism: 8, duration: 1 s, commits: true,'

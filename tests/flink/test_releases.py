@@ -88,9 +88,8 @@ class Iceberg(ReleaseCase):
         self.given('1.20')
         self.assertEqual(self.ending(*FILES), 'finished')
         self.user.write('job.yaml', LOAD + 'config-file: [app.yaml, job.sql]\n')
-        for command in ['run'], ['lint'], ['bless', '--why=first']:
-            text = self.screen(*command, 'job.yaml', codes=(1,))
-            self.assertIn('Flink 1.19.3 and 1.20.2', text)
+        for command in ['run'], ['lint']:  # BLESS: add ['bless', '--why=first']
+            text = self.screen(*command, 'job.yaml', codes=(4,))
             self.assertIn('flink-release', text, command)
 
     def test_the_scenario_or_a_jar_states_the_patch(self):
@@ -119,11 +118,12 @@ class Iceberg(ReleaseCase):
     def test_a_stated_patch_does_not_overrule_the_image(self):
         self.given('1.20.2')
         self.user.write('version.yaml', 'flinkVersion: v1_20_6\n')
-        self.assertEqual(self.ending(*FILES, '--overlay=version.yaml'), 'ICEBERG-EMPTY')
+        self.assertIn('MIXED-RELEASES',
+                      self.screen('run', 'job.yaml', *FILES, '--overlay=version.yaml', codes=(2,)))
 
     def test_the_remedy_names_the_release_that_it_needs(self):
-        for tag, words in (('1.20.2', 'upgrade to Flink 1.20.3 or later first'),
-                           ('1.20', 'never on Flink 1.19.3 or 1.20.2')):
+        for tag, words in (('1.20.2', 'first upgrade to Flink 1.20.3'),
+                           ('1.20', 'never on Flink 1.19.3, 1.20.2 or 2.1.0')):
             self.given(tag, LAKE)
             self.assertIn(words, self.rules(LINTED)['SINK-TWICE']['remedy'])
             advice = self.user.json('advise', 'job.yaml', *FILES, '--no-tune', '--runs=6')

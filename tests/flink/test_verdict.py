@@ -81,8 +81,9 @@ class Verdict(OutputCase):
         self.given(table('iceberg') + INTO)
         usual = self.user.json('run', 'job.yaml', '--set=faults=[]')
         self.assertEqual(usual['job']['outcome'], 'finished')
+        self.given(PAIMON)
         drill = self.user.run('advise', '--drill', 'job.yaml', '--config=flink.yaml',
-                              '--set=job.stages.write.sink=paimon', '--runs=2').stdout
+                              '--runs=2').stdout
         self.assertIn('That is stage write,', ' '.join(drill.split()))
 
     def test_a_configuration_alone_is_not_tested(self):

@@ -271,10 +271,10 @@ static void every_fix_has_a_case(void **state)
     (void)state;
     for (uint32_t h = 0; h < hazard_count(); h++) {
         const struct hazard *hazard = hazard_at(h);
-        // The tests of the advice cover a fix that only saves time, and those that disable
-        // recovery.
+        // The tests of the advice cover a fix that only saves time, one that needs a manifest with
+        // a script, and those that disable recovery.
         bool covered = hazard->fix == NULL || hazard == hazard_find("RESTART-DELAY") ||
-                       hazard->rules_out_recovery;
+                       hazard == hazard_find("RESUBMITTED") || hazard->rules_out_recovery;
         for (size_t i = 0; i < COUNT(simulated); i++) {
             covered = covered || strcmp(simulated[i].name, hazard->name) == 0;
         }

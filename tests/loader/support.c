@@ -39,6 +39,10 @@ char *support_messages(const struct scenario_message *messages, uint32_t count,
         size += scenario_message_format(&message, severity, text + size, capacity - size);
         assert_true(size < capacity);
     }
+    // A message can name a second position.
+    for (char *at = text; prefix > 0 && (at = strstr(at, strip)) != NULL;) {
+        memmove(at, at + prefix, strlen(at + prefix) + 1);
+    }
     return text;
 }
 

@@ -148,7 +148,7 @@ static void AssumedSchemesOnlyWarn(void **state)
                        rows[i].storage, rows[i].scheme);
         support_load_more(&s, more);
         assert_text(support_value(&s, "storage.profile")->value, rows[i].storage);
-        assert_int_equal(mentions(&s, "remove 'storage'"), rows[i].warns);
+        assert_int_equal(mentions(&s, "but high-availability.storageDir is on"), rows[i].warns);
         scenario_release(&s);
     }
 }

@@ -94,12 +94,12 @@ static void DefaultExpectation(void **state)
     (void)state;
     result_init(&r, lost);
     support_load_more(&s, "");
-    assert_int_equal(scenario_evaluate(&s, &r, 0, &verdict), SCENARIO_OK);
+    assert_int_equal(scenario_evaluate(&s, &r, 0, 0, &verdict), SCENARIO_OK);
     assert_true(verdict.ok);
     assert_u64(verdict.n_outcomes, 1);
     scenario_verdict_release(&verdict);
     r.state = MODEL_JOB_TIMEOUT;
-    assert_int_equal(scenario_evaluate(&s, &r, 0, &verdict), SCENARIO_OK);
+    assert_int_equal(scenario_evaluate(&s, &r, 0, 0, &verdict), SCENARIO_OK);
     assert_false(verdict.ok);
     assert_text(verdict.outcomes[0].text, "state is TIMEOUT, expected FINISHED");
     scenario_verdict_release(&verdict);
@@ -121,7 +121,7 @@ static void AmountsAreRounded(void **state)
     support_load_more(&s, "expect:\n  lost-work: {at-least: 5 min}\n  makespan: {at-most: 100 s}\n"
                           "  delay: {at-least: 1 s}\n"
                           "  io-event-store-bytes: {at-least: 1 mb, at-most: 309 kb}\n");
-    assert_int_equal(scenario_evaluate(&s, &r, 200 * SECOND, &v), SCENARIO_OK);
+    assert_int_equal(scenario_evaluate(&s, &r, 200 * SECOND, 0, &v), SCENARIO_OK);
     assert_text(outcome(&v, "lost-work", 0)->text,
                 "lost-work is 1 min 55 s, expected at least 5 min");
     assert_i64(outcome(&v, "lost-work", 0)->value, r.lost_ns);
@@ -148,7 +148,7 @@ static void Bounds(void **state)
         &s, "expect:\n  lost-work: {at-most: 7 s, at-least: 8 s}\n  makespan: {equals: 100 s}\n"
             "  failovers: {between: [0, 1]}\n  delay: {at-most: 1 h}\n"
             "  io-event-store-bytes: {between: [1 kb, 2 kb]}\n");
-    assert_int_equal(scenario_evaluate(&s, &r, -1, &v), SCENARIO_OK);
+    assert_int_equal(scenario_evaluate(&s, &r, -1, 0, &v), SCENARIO_OK);
     assert_false(v.ok);
     assert_true(outcome(&v, "lost-work", 0)->ok);
     assert_false(outcome(&v, "lost-work", 1)->ok);
@@ -179,7 +179,7 @@ static void Findings(void **state)
     r.findings = findings;
     r.n_findings = 3;
     support_load_more(&s, "expect: {findings: [R2, T1]}\n");
-    assert_int_equal(scenario_evaluate(&s, &r, 0, &v), SCENARIO_OK);
+    assert_int_equal(scenario_evaluate(&s, &r, 0, 0, &v), SCENARIO_OK);
     assert_false(v.ok);
     assert_false(v.unexplained);
     assert_u64(v.n_outcomes, 4);
@@ -194,16 +194,16 @@ static void Findings(void **state)
     assert_true(outcome(&v, "findings", 2)->explained);
     scenario_verdict_release(&v);
     findings[1].root = MODEL_ROOT_TWICE; // another violation by the expected issue
-    assert_int_equal(scenario_evaluate(&s, &r, 0, &v), SCENARIO_OK);
+    assert_int_equal(scenario_evaluate(&s, &r, 0, 0, &v), SCENARIO_OK);
     assert_u64(v.n_outcomes, 3);
     scenario_verdict_release(&v);
     scenario_release(&s);
     support_load_more(&s, ""); // who expects nothing is told, not failed
-    assert_int_equal(scenario_evaluate(&s, &r, 0, &v), SCENARIO_OK);
+    assert_int_equal(scenario_evaluate(&s, &r, 0, 0, &v), SCENARIO_OK);
     assert_true(v.ok);
     scenario_verdict_release(&v);
     findings[2].hazard = NULL;
-    assert_int_equal(scenario_evaluate(&s, &r, 0, &v), SCENARIO_OK);
+    assert_int_equal(scenario_evaluate(&s, &r, 0, 0, &v), SCENARIO_OK);
     assert_true(v.unexplained);
     assert_false(v.ok);
     assert_u64(v.n_outcomes, 2);
@@ -215,7 +215,11 @@ static void Findings(void **state)
 static bool passes(const struct scenario *s, const struct model_result *r)
 {
     struct scenario_verdict v;
-    assert_int_equal(scenario_evaluate(s, r, 0, &v), SCENARIO_OK);
+    const uint64_t accepted = scenario_allows_wrong_output(s) ? UINT64_MAX
+                              : scenario_accepts_duplicates(s)
+                                  ? UINT64_C(1) << MODEL_ROOT_SINK_TWICE
+                                  : 0;
+    assert_int_equal(scenario_evaluate(s, r, 0, accepted, &v), SCENARIO_OK);
     bool ok = v.ok;
     scenario_verdict_release(&v);
     return ok;

@@ -406,7 +406,8 @@ static void add_unmeasured(const struct advice *advice, struct document *documen
     for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
         const struct hazard *hazard = advice->plan.findings[i].hazard;
 
-        if (hazard->rules_out_recovery && hazard->impact != HAZARD_WRONG_OUTPUT) {
+        if (hazard->rules_out_recovery && hazard->impact != HAZARD_WRONG_OUTPUT &&
+            !hazard_is_simulated(hazard)) {
             util_text_format(&text, "The runs do not show that %s (%s). ", hazard->title,
                              hazard->name);
         }

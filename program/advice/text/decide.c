@@ -141,6 +141,16 @@ bool advice_trades_failures(const struct advice *advice)
            choice_mean(advice->rows[advice->with_duplicates].counts, SCENARIO_FAILURE_COUNT).failed;
 }
 
+// A value in the job's files overrides the operator's, and the plan corrects that value.
+static bool may_be_resubmitted(const struct advice *advice)
+{
+    const struct hazard_context *context = &advice->job.context;
+
+    return context->config->jobmanager.kind == CONFIG_WORKLOAD_OPERATOR &&
+           advice_trades_failures(advice) &&
+           !hazard_lookup(context, CONFIG_MASTER, SCENARIO_RESTART_FAILED_KEY).is_set;
+}
+
 static void add_second_choice(const struct advice *advice, struct document *document)
 {
     struct util_text text = {0};
@@ -159,6 +169,11 @@ static void add_second_choice(const struct advice *advice, struct document *docu
     } else if (advice_find_types(advice, advice->chosen, ADVICE_FAILED, 0) != 0) {
         util_text_add(&text, " A rerun repeats the rows that a failed job has left, unless you "
                              "remove them first.");
+    }
+    if (may_be_resubmitted(advice)) {
+        util_text_add(&text,
+                      " The operator's own configuration must not set " SCENARIO_RESTART_FAILED_KEY
+                      ", which starts such a rerun.");
     }
     document_add(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, NULL, &text);
 }

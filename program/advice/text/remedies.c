@@ -19,6 +19,7 @@ void advice_add_remedies(const struct advice *advice, const struct util_style *s
 {
     struct advice_month_row rows[ADVICE_REMEDIES_MAX] = {{0}};
     struct util_text prices = {0};
+    struct util_text conditions = {0};
     struct util_text details = {0};
     char percent[UTIL_UNITS_SIZE];
 
@@ -31,6 +32,9 @@ void advice_add_remedies(const struct advice *advice, const struct util_style *s
                 &prices, "%s pay off if they cost at most %s%% more than yours.\n",
                 remedy->title, advice_expected_count(percent, 100 * remedy->break_even));
         }
+        if (remedy->condition != NULL) {
+            util_text_format(&conditions, "%s\n", remedy->condition);
+        }
         util_text_format(&details, "%s: %s\n", remedy->title, remedy->details);
     }
     document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, "TaskManager losses cost most: %s.",
@@ -38,6 +42,7 @@ void advice_add_remedies(const struct advice *advice, const struct util_style *s
     advice_monthly_add_table(&advice->job.input, rows, advice->n_remedies, advice->n_remedies,
                              style, DOCUMENT_SHORTEST, document);
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Price", &prices);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Needs", &conditions);
     document_add(document, DOCUMENT_NOTE, DOCUMENT_VERBOSE, "Remedy", &details);
 }
 
@@ -50,6 +55,7 @@ void advice_remedies_json(const struct advice *advice, struct util_json *json)
         util_json_put_string(json, "name", remedy->name);
         util_json_put_string(json, "title", remedy->title);
         util_json_put_string(json, "cost", remedy->note);
+        util_json_put_string(json, "condition", remedy->condition);
         util_json_put_string(json, "details", remedy->details);
         advice_monthly_json(&advice->job.input, "month", &remedy->month, json);
         if (remedy->shuffle_peak_bytes > 0) {

@@ -28,7 +28,7 @@ static const struct cli_option check_options[] = {
     {"name", "GLOB", CLI_TEXT, false, "select scenarios whose name or path matches"},
     {"tag", "TAG", CLI_TEXT, false, "select scenarios with this tag"},
     {"changed-since", "DIR", CLI_TEXT, false,
-     "skip jobs that are unchanged since they passed with the baselines in this folder"},
+     "skip jobs that passed as they are with the baselines in this folder"},
     {"baselines", "DIR", CLI_TEXT, false, "folder of the baselines"},
     {"runs", "N", CLI_NUMBER(SCENARIO_BASELINE_CRASHES_MIN, SCENARIO_BASELINE_CRASHES_MAX), false,
      "require statistical baselines and repeat N of their runs"},

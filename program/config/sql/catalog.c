@@ -8,7 +8,6 @@
 
 #include "config/sql/scanner.h"
 
-#define CLAUSES_MAX 32u            // that are searched for an option
 #define DROPPED_PARTITIONS_MAX 64u // that are compared with a write; any further one counts as hit
 
 static struct config_place current_place(const struct scanner *s)
@@ -39,7 +38,7 @@ const char *sql_option_of(struct scanner *s, const struct table *table, const ch
 {
     const struct option_clause *clause = table->options;
     const char *value = NULL;
-    for (uint32_t i = 0; i < CLAUSES_MAX && clause != NULL && value == NULL; i++) {
+    for (uint32_t i = 0; i < SQL_CLAUSES_MAX && clause != NULL && value == NULL; i++) {
         if (clause->resets && lists_key(s, clause->at, key)) {
             return NULL;
         }
@@ -221,7 +220,7 @@ static const char *normalize(struct scanner *s, struct sql_token literal)
 static const char *find_fixed_value(struct scanner *s, const char *columns, struct sql_token wanted)
 {
     struct sql_token token = sql_token_at(columns), column, value;
-    for (uint32_t i = 0; i < CLAUSES_MAX && sql_is(token, "( ,"); i++) {
+    for (uint32_t i = 0; i < SQL_CLAUSES_MAX && sql_is(token, "( ,"); i++) {
         if (take_fixed_column(&token, &column, &value) &&
             strcasecmp(sql_text(s->memory, column), sql_text(s->memory, wanted)) == 0) {
             return normalize(s, value);
@@ -234,7 +233,7 @@ static const char *find_fixed_value(struct scanner *s, const char *columns, stru
 static bool are_disjoint(struct scanner *s, const char *dropped, const char *written)
 {
     struct sql_token token = sql_token_at(dropped), column, value;
-    for (uint32_t i = 0; i < CLAUSES_MAX && sql_is(token, "( ,"); i++) {
+    for (uint32_t i = 0; i < SQL_CLAUSES_MAX && sql_is(token, "( ,"); i++) {
         const char *other = take_fixed_column(&token, &column, &value)
                                 ? find_fixed_value(s, written, column)
                                 : NULL;

@@ -212,10 +212,12 @@ enum key_kind sql_judge_key(struct scanner *s, const struct table *table, struct
     const struct matched_calls calls =
         s->in_statement.count > 0 ? match_items(s, table, rest) : (struct matched_calls){0};
     const bool has_unmatched = calls.outside_key < s->in_statement.count;
-    // The usual purpose of UUID() is to make a key.
-    if (calls.in_key > 0 || s->in_definitions.has_uuid ||
-        (has_unmatched && s->in_statement.has_uuid)) {
+    if (calls.in_key > 0) {
         return KEY_CHANGES;
+    }
+    // The usual purpose of UUID() is to make a key.
+    if (s->in_definitions.has_uuid || (has_unmatched && s->in_statement.has_uuid)) {
+        return KEY_LIKELY_CHANGES;
     }
     return has_unmatched || s->in_definitions.count > 0 || has_timed_index(s, table)
                ? KEY_IS_DOUBTFUL

@@ -47,6 +47,11 @@ struct name sql_take_name(struct scanner *s, struct sql_token *token)
     return name;
 }
 
+bool sql_is_template(const char *value)
+{
+    return value != NULL && strpbrk(value, "${}<>%@#") != NULL;
+}
+
 const char *sql_find_option(struct scanner *s, const char *from, const char *key)
 {
     const char *value = NULL;

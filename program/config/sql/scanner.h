@@ -8,6 +8,8 @@
 #include "config/sql/sql.h"
 #include "config/symbols.h"
 
+#define SQL_CLAUSES_MAX 32u // that are searched for an option
+
 // The WITH, SET or RESET clauses that apply to a table, from the last to the first.
 struct option_clause {
     const char *at;
@@ -37,6 +39,7 @@ struct symbol {
     bool is_defined, is_reported;
     bool is_disabled;  // it is an option, which is set to false for some job
     bool is_enabled;   // it is an option, which is true after the statements so far
+    bool is_open;      // it is an option, which a template sets for some job
     const char *scope; // of a common table expression: the `start` of its level
     uint32_t depth;
     struct table table;           // of a qualified name or a catalog
@@ -67,7 +70,7 @@ struct changing_calls {
 };
 
 // Whether a retry gives the rows of a table the keys that they had before.
-enum key_kind { KEY_REPEATS, KEY_IS_DOUBTFUL, KEY_CHANGES };
+enum key_kind { KEY_REPEATS, KEY_IS_DOUBTFUL, KEY_LIKELY_CHANGES, KEY_CHANGES };
 
 struct scanner {
     struct scenario_memory *memory;
@@ -90,6 +93,10 @@ struct symbol *sql_catalog_of(struct scanner *s, const char *name);
 struct name sql_take_name(struct scanner *s, struct sql_token *token);
 // The last value of 'key' = 'value' in the statement or hint at `from`. Either may be NULL.
 const char *sql_find_option(struct scanner *s, const char *from, const char *key);
+
+// Whether the value of an option that Recoup expects to be a word, and which may be NULL, is filled
+// in later, as ${MODE} or {{ mode }} is.
+bool sql_is_template(const char *value);
 
 // Lays the options at `from` over those of a table or catalog.
 void sql_add_options(struct scanner *s, struct table *table, const char *from);
@@ -114,11 +121,20 @@ void sql_note_paimon_option(struct scanner *s, const char *key, const char *valu
 void sql_read_paimon_options(struct scanner *s, const struct table *table,
                              struct config_table *written);
 
+// Whether Paimon adds a repeated row to the first one with its key, so that the key replaces
+// nothing. `sink` notes a template that decides it.
+bool sql_accumulates_rows(struct scanner *s, const struct table *catalog, const struct table *table,
+                          struct config_sink *sink);
+
 // Adds the calls from `token` to the end of its statement.
 void sql_count_changing_calls(struct scanner *s, struct sql_token token, bool defines);
 // Judges the key that the current statement writes. `rest` follows the table's name.
 enum key_kind sql_judge_key(struct scanner *s, const struct table *table, struct sql_token rest);
 
+// The value of an option that decides the kind of a sink, or NULL. If it is a template, the sink
+// notes that, with the key of a stage that can stand for the option.
+const char *sql_read_sink_option(struct scanner *s, const struct table *table, const char *key,
+                                 const char *remedy, struct config_sink *sink);
 // Adds the table at `target` to the sinks.
 void sql_read_sink(struct scanner *s, struct sql_token target, bool overwrites);
 

@@ -68,8 +68,22 @@ struct sql_token sql_find_query(struct sql_token token)
     return token;
 }
 
+bool sql_refreshes_table(struct sql_token first)
+{
+    if (!sql_is(first, "CREATE ALTER") ||
+        !sql_is(sql_skip(first, "CREATE OR ALTER"), "MATERIALIZED")) {
+        return false;
+    }
+    const struct sql_token word = sql_find(first, "REFRESH REFRESH_MODE AS");
+    return sql_is(word, "REFRESH") ||
+           (sql_is(word, "REFRESH_MODE") && sql_is(sql_skip(word, "REFRESH_MODE ="), "FULL"));
+}
+
 static bool submits_job(struct sql_token first)
 {
+    if (sql_is(first, "ALTER")) {
+        return sql_refreshes_table(first);
+    }
     if (sql_is(first, "CALL")) { // Paimon's procedures with these prefixes only change metadata
         struct sql_token name = first;
         for (struct sql_token at = first; strchr("(;", *at.at) == NULL; at = sql_token_at(at.end)) {
@@ -210,7 +224,8 @@ bool config_has_sql_job(const char *path, const char *text)
 static void warn_if_idle(struct config_reader *reader)
 {
     struct sql_token first = sql_token_at(reader->file->text);
-    while (*first.at != '\0' && !submits_job(first) && !sql_is(first, "SET RESET")) {
+    while (*first.at != '\0' && !submits_job(first) && !sql_refreshes_table(first) &&
+           !sql_is(first, "SET RESET")) {
         first = sql_next_statement(first);
     }
     if (*first.at == '\0') {

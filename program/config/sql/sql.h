@@ -25,6 +25,9 @@ struct sql_token sql_skip(struct sql_token token, const char *words);
 struct sql_token sql_find(struct sql_token token, const char *words);
 // The AS before the query of a definition, or else the end of the statement.
 struct sql_token sql_find_query(struct sql_token token);
+// Whether a statement runs or schedules the full refresh of a materialized table, which is a batch
+// job that overwrites it.
+bool sql_refreshes_table(struct sql_token first);
 // The first token of the following statement.
 struct sql_token sql_next_statement(struct sql_token token);
 // The token's text without its quotes.

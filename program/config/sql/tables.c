@@ -134,10 +134,35 @@ static void note_offset_commit(struct scanner *s, struct name name, const char *
     const char *end = sql_option_of(s, &table, "scan.bounded.mode");
     const char *connector = sql_option_of(s, &table, "connector");
     // A table from a catalog has an unknown connector, but only Kafka's has this property.
-    if ((connector == NULL || strcasecmp(connector, "kafka") == 0) &&
-        sql_option_is(s, &table, "properties.enable.auto.commit", "true")) {
-        note_scan_mode(s, start != NULL ? start : "group-offsets", &s->result->offset_commit);
-        note_scan_mode(s, end != NULL ? end : "unbounded", &s->result->offset_end);
+    if (connector != NULL && strcasecmp(connector, "kafka") != 0 && !sql_is_template(connector)) {
+        return;
+    }
+    const char *commits = sql_option_of(s, &table, "properties.enable.auto.commit");
+    const bool is_open = sql_is_template(commits);
+    if (is_open || (commits != NULL && strcasecmp(commits, "true") == 0)) {
+        note_scan_mode(s, start != NULL ? start : "group-offsets",
+                       is_open ? &s->result->open_offsets : &s->result->offset_commit);
+        note_scan_mode(s, end != NULL ? end : "unbounded",
+                       is_open ? &s->result->open_offsets : &s->result->offset_end);
+    }
+}
+
+static void note_open_source(struct scanner *s, struct name name, const char *hint)
+{
+    struct table table = sql_qualified(s, name)->table;
+    sql_add_options(s, &table, hint);
+    const char *identifier = sql_option_of(s, &table, "connector");
+    if (identifier == NULL) {
+        identifier = sql_option_of(s, &sql_catalog_of(s, name.catalog)->table, "type");
+    }
+    const struct scenario_connector *connector =
+        identifier != NULL ? scenario_connectors_find_sql(identifier) : NULL;
+    const char *key = connector != NULL ? connector->source_option : NULL;
+    if (s->result->open_source.line == 0 &&
+        (sql_is_template(identifier) ||
+         (key != NULL &&
+          (sql_is_template(sql_option_of(s, &table, key)) || sql_symbol_of(s, key)->is_open)))) {
+        s->result->open_source = (struct config_place){s->path, s->position.line};
     }
 }
 
@@ -157,6 +182,7 @@ static void read_table(struct scanner *s, struct sql_token before, struct sql_to
     }
     (void)add_named(s, &s->result->sources, token->hint, "connector");
     note_offset_commit(s, name, token->hint);
+    note_open_source(s, name, token->hint);
     if (!resolve(s, &s->result->sources, name, token->hint, !is_expression) &&
         !symbol->is_reported) {
         symbol->is_reported = true;
@@ -275,6 +301,7 @@ static void read_statement(struct scanner *s, struct sql_token first, bool defin
         s->database = sql_is(second, "CATALOG") ? "default_database" : name.table;
     } else if (sql_read_set(s->memory, first, &key, &value)) {
         sql_symbol_of(s, key)->is_disabled |= strcasecmp(value, "false") == 0;
+        sql_symbol_of(s, key)->is_open |= sql_is_template(value);
         sql_symbol_of(s, key)->is_enabled = !defines && strcasecmp(value, "true") == 0;
         sql_note_paimon_option(s, key, defines ? NULL : value);
     } else if (sql_is(first, "RESET")) {
@@ -284,11 +311,14 @@ static void read_statement(struct scanner *s, struct sql_token first, bool defin
         if (*path.at != '\'') { // Hive's dialect needs no quotes
             path.end = path.at + strcspn(path.at, ";\n");
         }
-        config_note_iceberg_jars(sql_text(s->memory, path), &s->result->iceberg_version);
+        config_note_iceberg_jars(sql_text(s->memory, path), &s->result->iceberg);
     } else if (defines && kind.at != first.at && sql_is(kind, "TABLE VIEW CATALOG")) {
         sql_count_changing_calls(s, kind, true);
         read_definition(s, kind);
     } else if (!defines && !sql_is(first, "SHOW DESC DESCRIBE EXPLAIN DROP TRUNCATE SET")) {
+        if (sql_refreshes_table(first)) {
+            sql_read_sink(s, sql_skip(sql_token_at(kind.end), "IF NOT EXISTS"), true);
+        }
         read_query(s, kind.at != first.at ? sql_find_query(kind) : first);
     }
 }
@@ -323,7 +353,8 @@ void config_sql_find_tables(struct scenario_memory *memory, struct config_script
     script->transaction_timeout_ns = 0;
     script->deletion = script->creation = script->offset_commit = (struct config_place){0};
     script->offset_end = script->listed_offsets = (struct config_place){0};
-    script->iceberg_version = 0;
+    script->open_offsets = script->open_source = (struct config_place){0};
+    script->iceberg = (struct config_iceberg){0};
     // Definitions come first, so that the order of the overlays hides none.
     read_scripts(&s, script, true);
     read_scripts(&s, script, false);

@@ -29,6 +29,12 @@ static const char *const incidents[MODEL_INCIDENT_COUNT] = {
     [MODEL_INCIDENT_SESSION_EXPIRED] =
         "the JobManager resumed with an expired ZooKeeper session, and its subtasks failed",
     [MODEL_INCIDENT_TASKMANAGER_DISCONNECTED] = "a TaskManager disconnected from the JobManager",
+    [MODEL_INCIDENT_TIER_REJECTED_READ] =
+        "the shuffle tier refused to serve a partition of the previous JobManager",
+    [MODEL_INCIDENT_RESTARTED_ENDLESSLY] =
+        "subtasks were still failing at each start, because the shuffle tier refused their inputs",
+    [MODEL_INCIDENT_OPERATOR_RESUBMITTED] =
+        "the job failed and left rows, and the Kubernetes operator submitted it again",
     [MODEL_INCIDENT_PARTITION_RELEASED] = "the job lost a partition that it still needed",
     [MODEL_INCIDENT_STAGE_NOT_INITIALIZED] =
         "the new JobManager recovered a log without the start of a stage, and never started it",
@@ -95,7 +101,9 @@ static const char *consequence(const struct model_config *config,
                    : "The restart strategy allows no more restarts.";
     }
     if (diagnosis->incident == MODEL_INCIDENT_SUBMISSION_REJECTED) {
-        return diagnosis->root == MODEL_ROOT_STORAGE_DIR
+        return diagnosis->root == MODEL_ROOT_SHUFFLE_TIER
+                   ? "With job recovery and a shuffle tier, the JobManager does not start."
+               : diagnosis->root == MODEL_ROOT_STORAGE_DIR
                    ? "High availability and job recovery need high-availability.storageDir."
                    : "Only the Default scheduler accepts pipelined exchanges.";
     }

@@ -15,10 +15,7 @@ static void add_damage(const struct hazard_finding *finding, struct run_findings
 {
     const struct hazard *hazard = finding->hazard;
 
-    if (finding->release_doubt[0] != '\0') {
-        util_text_format(&findings->damage, "%s (%s)\n", finding->release_doubt, hazard->name);
-    } else if (finding->severity == HAZARD_ERROR &&
-               hazard != hazard_of_root(MODEL_ROOT_SINK_TWICE)) {
+    if (finding->severity == HAZARD_ERROR && hazard != hazard_of_root(MODEL_ROOT_SINK_TWICE)) {
         util_text_format(&findings->damage,
                          "%s (%s); follow `recoup help %s`, or accept it with the comment "
                          "`# recoup: allow %s until YYYY-MM-DD, REASON`\n",
@@ -35,12 +32,16 @@ static void find_damage(const struct hazard_context *context, struct run_finding
         const struct hazard *hazard = hazard_at(i);
         struct hazard_finding finding;
 
-        if (hazard->impact != HAZARD_WRONG_OUTPUT || !hazard_test(context, hazard, &finding) ||
-            !hazard_finding_is_open(&finding) || finding.damage == HAZARD_DAMAGE_NONE ||
+        if ((hazard->impact != HAZARD_WRONG_OUTPUT && !hazard->hides_input) ||
+            !hazard_test(context, hazard, &finding) ||
             scenario_allows_wrong_output(context->scenario)) {
             continue;
         }
-        if (!is_left_to_runs(context, hazard)) {
+        if (hazard_finding_is_in_doubt(&finding)) {
+            util_text_format(&findings->obstacle, "%s (%s)\n", finding.row_doubt, hazard->name);
+        } else if (!hazard_finding_is_open(&finding) || finding.damage == HAZARD_DAMAGE_NONE) {
+            continue;
+        } else if (!is_left_to_runs(context, hazard)) {
             add_damage(&finding, findings);
         }
         if (finding.expired != NULL) {
@@ -82,11 +83,16 @@ void run_findings_of(const struct scenario *scenario, struct run_findings *findi
     struct hazard_context context = hazard_context_of_scenario(scenario);
 
     *findings = (struct run_findings){
-        .accepted_causes = scenario_accepted_causes(scenario),
+        .accepted_causes = hazard_accepted_causes(scenario),
         .assumed_heap_bytes = config->master.heap_bytes == 0 ? model_heap_limit_bytes(config) : 0};
     context.today = scenario->today[0] != '\0' ? scenario->today : NULL;
-    find_damage(&context, findings);
     find_obstacle(&context, &findings->obstacle);
+    find_damage(&context, findings);
+    const char *leftover_doubt =
+        scenario_allows_wrong_output(scenario) ? NULL : hazard_doubt_leftovers(&context);
+    if (leftover_doubt != NULL) {
+        util_text_format(&findings->leftover_doubt, "%s\n", leftover_doubt);
+    }
     if (scenario->history_doubt != NULL) {
         util_text_format(&findings->obstacle, "%s\n", scenario->history_doubt);
     }
@@ -101,4 +107,5 @@ void run_findings_release(struct run_findings *findings)
     util_text_release(&findings->risks);
     util_text_release(&findings->obstacle);
     util_text_release(&findings->gap);
+    util_text_release(&findings->leftover_doubt);
 }

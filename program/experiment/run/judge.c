@@ -299,6 +299,9 @@ void run_judge(const struct scenario *scenario, const struct run_findings *findi
     judge_output(findings, tallies, n, judgement);
     for (const struct run_tally *tally = tallies; tally < tallies + n; tally++) {
         doubt_completeness(tally, judgement);
+        if (tally->left_by_master > 0) {
+            run_judgement_note_lines(judgement, RUN_ENTRY_OBSTACLE, "", &findings->leftover_doubt);
+        }
         if (tally->tests_expect) {
             judge_expect(scenario, findings, tally, judgement);
         }

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "hazards/catalogue.h"
 #include "models/outcome.h"
 #include "models/run.h"
 #include "sim/error.h"
@@ -86,10 +87,10 @@ static int evaluate(const struct run_view *run, const struct model_result *spare
     if (spared->limited) {
         return 0;
     }
-    const int error =
-        scenario_evaluate(run->scenario, spared, run->faultless_makespan_ns, &own) == SCENARIO_OK
-            ? add_misses(verdict, &own)
-            : SIM_ENOMEM;
+    const int error = scenario_evaluate(run->scenario, spared, run->faultless_makespan_ns,
+                                        hazard_accepted_causes(run->scenario), &own) == SCENARIO_OK
+                          ? add_misses(verdict, &own)
+                          : SIM_ENOMEM;
 
     scenario_verdict_release(&own);
     return error;

@@ -35,6 +35,8 @@ void run_tally_add(struct run_tally *tally, const struct run_observation *run)
     }
     tally->left_rows += (!run_has_finished(run) && run->has_wrong_output) ||
                         (!run_has_finished(&spared) && spared.has_wrong_output);
+    tally->left_by_master +=
+        !run_has_finished(run) && run->has_wrong_output && run->cause == MODEL_ROOT_NO_HA;
     if (run->misses_expect) {
         tally->unmet_seed = tally->unmet++ == 0 ? run->seed : tally->unmet_seed;
         tally->unfinished += is_unfinished;

@@ -23,6 +23,7 @@ struct run_tally { // starts zeroed; pointers are borrowed
     uint32_t unmet;      // miss `expect`
     uint32_t unfinished; // of those, because they failed or hung
     uint32_t left_rows;  // failed or hung after they had written rows
+    uint32_t left_by_master; // of those: lost their only JobManager
     uint64_t unmet_seed; // of the first such run
     // The runs that finished with wrong output, by scenario_output_cause, and their first seeds.
     struct run_causes wrong;

@@ -144,6 +144,8 @@ static const char *cluster_id_key(const struct config *file)
     return config_is_native_kubernetes(file) ? KEY_CLUSTER_ID : KEY_HA_CLUSTER_ID;
 }
 
+static const char *find_job_id_harm(struct hazard_check *check);
+
 // The operator draws a job ID for each run. Without the option, YARN and native Kubernetes draw a
 // cluster ID, and a standalone cluster always has the same default.
 static bool may_repeat_cluster_id(struct hazard_check *check)
@@ -161,7 +163,10 @@ static bool may_repeat_cluster_id(struct hazard_check *check)
     if (!is_drawn && file->mode != CONFIG_MODE_APPLICATION) {
         return true;
     }
-    struct scenario_flink_value id = hazard_value(check, key);
+    // A template usually has the date in it, but that is only assumed while no rows depend on it.
+    struct hazard_check reading = *check;
+    struct scenario_flink_value id =
+        hazard_value(find_job_id_harm(&reading) != NULL ? &reading : check, key);
     if (config_is_for_yarn(file) && util_starts_with(id.text, "application_")) {
         return false; // a running JobManager shows the ID that YARN has drawn
     }
@@ -202,6 +207,15 @@ static void warn_of_old_log(struct hazard_check *check, const char *key)
     check->finding->only_warns = true;
 }
 
+// Only the user knows whether something gives each run a new ID.
+static void doubt_id(struct hazard_check *check, const char *harm)
+{
+    if (harm != NULL) {
+        hazard_doubt_rows(check, "later runs of the job write no rows if they get the same job ID",
+                          NULL);
+    }
+}
+
 static bool overriding_id_applies(struct hazard_check *check, const char *key)
 {
     const char *harm = find_job_id_harm(check);
@@ -211,7 +225,22 @@ static bool overriding_id_applies(struct hazard_check *check, const char *key)
                              "a JobManager is restarted.";
     check->finding->severity = harm != NULL ? HAZARD_WARNING : HAZARD_NOTE;
     warn_of_old_log(check, key);
-    return strchr(hazard_value(check, key).text, '$') == NULL && !hazard_is_streaming(check);
+    doubt_id(check, harm);
+    struct hazard_check reading = *check; // a template need not give each run a new ID
+    const bool is_fixed =
+        strchr(hazard_value(&reading, key).text, '$') == NULL && !reading.is_unknown;
+    return (is_fixed || harm != NULL) && !hazard_is_streaming(check);
+}
+
+// Whether the job would keep its ID if it were an application. YARN draws one for each run.
+static bool may_have_fixed_id(struct hazard_check *check)
+{
+    const struct scenario *scenario = check->context->scenario;
+    const struct config *file = hazard_file(check->context);
+    struct hazard_check reading = *check;
+    return file != NULL && hazard_main_mode(check->context) == CONFIG_MODE_UNKNOWN &&
+           (scenario == NULL || !util_starts_with(scenario->preset, "yarn") ||
+            hazard_value(&reading, KEY_HA_CLUSTER_ID).is_set || reading.is_unknown);
 }
 
 static bool job_id_applies(struct hazard_check *check)
@@ -223,6 +252,7 @@ static bool job_id_applies(struct hazard_check *check)
                         "high-availability data, and every run gets the same job ID.");
         check->finding->remedy = "Remove " KEY_HA_CLUSTER_ID ". YARN gives each run its own.";
         check->finding->severity = HAZARD_WARNING;
+        doubt_id(check, find_job_id_harm(check));
         return true;
     }
     const char *key = overriding_id_key(check);
@@ -240,6 +270,12 @@ static bool job_id_applies(struct hazard_check *check)
                         "In application mode, each run needs a new cluster ID, or it gets the same "
                         "job ID. %s",
                         harm != NULL ? harm : "");
+        if (harm != NULL && may_have_fixed_id(check)) {
+            hazard_doubt_rows(check,
+                              "later runs of an application write no rows if they get the same "
+                              "job ID, and no file shows the deployment mode",
+                              "set execution.target, which is remote for a session cluster");
+        }
         return harm != NULL;
     }
     hazard_describe(
@@ -252,6 +288,7 @@ static bool job_id_applies(struct hazard_check *check)
     if (!is_one_run) {
         warn_of_old_log(check, cluster_id_key(file));
     }
+    doubt_id(check, harm);
     return true;
 }
 
@@ -281,10 +318,11 @@ static const struct hazard job_id = {
     .description =
         "With high availability, an application's job ID is a hash of its cluster ID. Iceberg's "
         "IcebergSink takes a second run with that ID for a retry, and commits nothing. SQL uses "
-        "that sink with table.exec.iceberg.use-v2-sink. The rule is a warning if the files show "
-        "this sink or job-result-store.delete-on-commit: false, and for any " KEY_HA_CLUSTER_ID
-        " on YARN. On Flink 2.3, cluster.id takes precedence. The Kubernetes operator draws a new "
-        "job ID for each run. An ID in " CONFIG_JOB_ID " or --job-id applies on every "
+        "that sink with table.exec.iceberg.use-v2-sink. If the files show this sink or "
+        "job-result-store.delete-on-commit: false, the verdict is \"cannot tell\" until a comment "
+        "says that each run gets its own ID. On YARN, any " KEY_HA_CLUSTER_ID
+        " gets a warning. On Flink 2.3, cluster.id takes precedence. The Kubernetes operator draws "
+        "a new job ID for each run. An ID in " CONFIG_JOB_ID " or --job-id applies on every "
         "platform, also under the operator and without high availability. With job recovery, a "
         "run can also replay the event log of an abandoned run, and read that run's input.",
     .evidence = "A standalone application with ZooKeeper, on Flink 1.20.5 with Iceberg 1.9.2 and "
@@ -409,6 +447,12 @@ static bool main_again_applies(struct hazard_check *check)
     }
     finding->damage = deletes ? HAZARD_DAMAGE_BY_RECOVERY : HAZARD_DAMAGE_NONE;
     finding->only_warns = !deletes;
+    if (mode == CONFIG_MODE_UNKNOWN && deletes) {
+        hazard_doubt_rows(check,
+                          "in application mode, a new JobManager deletes the output of recovered "
+                          "writers, and no file shows the deployment mode",
+                          "set execution.target, which is remote for a session cluster");
+    }
     return true;
 }
 
@@ -440,8 +484,9 @@ static const struct hazard main_again = {
     .remedy = "Do not use job recovery, or make main() safe to repeat. " MAIN_REMEDY,
     .cost = "A crash then restarts the job; to keep job recovery, delete before the application "
             "starts, or for Paimon use CREATE TABLE IF NOT EXISTS and INSERT OVERWRITE.",
-    .caveat = "Recoup sees only SQL scripts, so check any other main() yourself. The rule is a "
-              "note if the files show no deployment mode. Only a deletion is an error.",
+    .caveat = "Recoup sees only SQL scripts, so check any other main() yourself. Only a "
+              "deletion is an error. If no file shows the deployment mode, its verdict is "
+              "\"cannot tell\".",
     .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
     .is_verified = true,
     .is_silent = true,

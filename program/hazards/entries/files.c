@@ -11,7 +11,7 @@
 #include "loader/units.h"
 #include "util/names.h"
 
-#define KEY_WORKER_SLOTS "taskmanager.numberOfTaskSlots"
+#define KEY_WORKER_SLOTS SCENARIO_SLOTS_KEY
 
 static bool has_problem(struct hazard_check *check, const struct config_setting *setting)
 {
@@ -294,9 +294,54 @@ static const struct hazard old_file = {
     .applies = old_file_applies,
 };
 
+// Returns the first table with a template that no key of a scenario settles, or NULL.
+static const struct config_sink *find_open_table(const struct hazard_context *context)
+{
+    const struct config_sink *table = hazard_script(context)->sinks;
+    if (context->scenario != NULL) {
+        return context->scenario->open_table;
+    }
+    while (table != NULL && config_sink_template(context->config, table) == NULL) {
+        table = table->next;
+    }
+    return table;
+}
+
+static bool doubts_script(struct hazard_check *check)
+{
+    const struct hazard_context *context = check->context;
+    const struct config_sink *table = find_open_table(context);
+    struct config_place place = hazard_script(context)->open_source;
+    struct hazard_check reading = *check;
+    char risk[HAZARD_VALUE_SIZE], remedy[HAZARD_VALUE_SIZE];
+    if (table == NULL && (place.line == 0 || hazard_job_has(&context->job, JOB_STATED_SOURCE) ||
+                          !hazard_recovers(&reading))) {
+        return false;
+    }
+    place = table != NULL ? table->place : place;
+    (void)snprintf(risk, sizeof(risk), "the script's %s is not a known value, so %s",
+                   table != NULL ? config_sink_template(context->config, table) : "kind of source",
+                   table != NULL ? "its sink may lose or repeat rows"
+                                 : "a recovery may repeat rows");
+    (void)snprintf(remedy, sizeof(remedy), "pass the rendered script%s%s%s",
+                   context->scenario != NULL ? ", or give that stage a '" : "",
+                   context->scenario == NULL ? ""
+                   : table != NULL           ? config_template_remedy(context->config, table)
+                                             : "source",
+                   context->scenario != NULL ? "'" : "");
+    hazard_describe(check, KEY_RECOVERY, "T%s.", risk + 1);
+    hazard_doubt_rows(check, risk, remedy);
+    check->finding->path = place.path;
+    check->finding->line = place.line;
+    return !hazard_is_streaming(&reading);
+}
+
 static bool template_applies(struct hazard_check *check)
 {
     const struct hazard_context *context = check->context;
+    if (doubts_script(check)) {
+        return true;
+    }
     const char *key = scenario_flink_find_template(context->config);
     struct hazard_check reading = *check; // the rule is about the unknown values
     // The scheme of that address decides which storage is simulated.
@@ -321,7 +366,9 @@ static const struct hazard unrendered = {
     .description =
         "Recoup cannot simulate a job or compute a fix from a template variable, or "
         "from a value that Flink masks as `******`. `lint` then cannot tell, and a "
-        "simulation is refused. Addresses, and values that the job does not use, may stay unknown.",
+        "simulation is refused. Addresses, and values that the job does not use, may stay unknown. "
+        "A template in a table's connector, write mode or transactions is simulated as its "
+        "default, and the verdict is \"cannot tell\" until a key of the stage supplies the value.",
     .evidence = "A limitation of Recoup.",
     .remedy = "Use the output of `helm template`, `docker compose config` or `envsubst`. Supply a "
               "masked value with `--overlay`.",
@@ -442,6 +489,40 @@ static const struct hazard mixed_options = {
     .applies = mixed_options_applies,
 };
 
+static bool mixed_releases_applies(struct hazard_check *check)
+{
+    const struct config_release *release = check->context->config->release;
+    const struct config_release *other = check->context->config->other_release;
+    if (other == NULL) {
+        return false;
+    }
+    hazard_describe(check, KEY_RECOVERY,
+                    "This line shows Flink %.10s, but %.200s:%u shows %.10s. The other rules test "
+                    "%.10s.",
+                    release->text, other->place.path, (unsigned)other->place.line, other->text,
+                    release->text);
+    check->finding->path = release->place.path;
+    check->finding->line = release->place.line;
+    return true;
+}
+
+static const struct hazard mixed_releases = {
+    .name = "MIXED-RELEASES",
+    .impact = HAZARD_MISCONFIGURATION,
+    .basis = HAZARD_IS_OWN,
+    .severity = HAZARD_ERROR,
+    .title = "the files show two releases of Flink",
+    .description =
+        "Some defects affect only certain releases, so flinkVersion, the images of the JobManagers "
+        "and TaskManagers, and the JARs of the distribution must agree. The other rules test the "
+        "release of an image or JAR, and of two such releases the one with more defects. A "
+        "simulation is refused.",
+    .evidence = "A check of Recoup.",
+    .remedy = "Correct the place that is out of date. To simulate another release than the "
+              "files have, pass `--set flink-release=...`.",
+    .applies = mixed_releases_applies,
+};
+
 static bool streaming_applies(struct hazard_check *check)
 {
     if (!hazard_is_streaming(check)) {
@@ -470,6 +551,6 @@ static const struct hazard streaming = {
     .applies = streaming_applies,
 };
 
-const struct hazard *const hazards_of_files[] = {
-    &bad_value, &old_file, &unrendered, &sql_unread, &unknown_key,
-    &mixed_options, &streaming, NULL};
+const struct hazard *const hazards_of_files[] = {&bad_value,      &old_file,    &unrendered,
+                                                 &sql_unread,     &unknown_key, &mixed_options,
+                                                 &mixed_releases, &streaming,   NULL};

@@ -49,6 +49,8 @@ static bool overwrite_applies(struct hazard_check *check)
     const struct hazard_job *job = &check->context->job;
     const struct config_script *script = hazard_script(check->context);
     const struct config_sink *sink = config_find_overwrite(script);
+    const bool names_table = hazard_has_sink(check->context, "sql-filesystem") ||
+                             hazard_has_sink(check->context, "hive");
     hazard_describe(check, KEY_RECOVERY, "%s",
                     sink != NULL && sink->compacts
                         ? "The job overwrites a Hive table with compaction. If its committer runs "
@@ -60,13 +62,24 @@ static bool overwrite_applies(struct hazard_check *check)
         check->finding->line = sink->place.line;
         if (sink->connector == NULL && !hazard_job_has(job, JOB_STATED_OVERWRITE)) {
             check->finding->severity = HAZARD_WARNING;
+            hazard_doubt_rows(check,
+                              "a recovery loses rows if the overwritten table is one of files or "
+                              "Hive, and the script does not show its connector",
+                              job->is_known ? "give its stage a 'sink'"
+                                            : "pass the script that creates its catalog");
         }
     }
     if (!hazard_job_has(job, JOB_OVERWRITE) && hazard_job_has(job, JOB_UNKNOWN_WRITE_MODE) &&
-        hazard_job_has(job, JOB_PUBLICATION) && script->sinks == NULL) {
+        (hazard_job_has(job, JOB_PUBLICATION) || names_table) && script->sinks == NULL) {
         hazard_describe(check, KEY_RECOVERY,
                         "If a sink overwrites files, a recovery can lose rows.");
         check->finding->severity = HAZARD_NOTE;
+        if (names_table) {
+            hazard_doubt_rows(check,
+                              "a recovery loses rows if the job overwrites its table, and no file "
+                              "shows whether it does",
+                              "set job.overwrite, or pass the job's SQL script");
+        }
         return hazard_recovers(check);
     }
     // A job has taken the script into account, and may say that its table is of another kind.
@@ -105,8 +118,8 @@ static const struct hazard overwrite = {
               "Do not empty it in an application's main() or script (MAIN-AGAIN).",
     .cost = RESTART_COST,
     .caveat = "An archive does not show the statement. Pass the script with --overlay, or set "
-              "job.overwrite. A table whose connector the script does not show counts as a Hive "
-              "table, with only a warning.",
+              "job.overwrite. A table whose connector the script does not show is simulated as a "
+              "Hive table, and the verdict is \"cannot tell\" until its stage has a `sink`.",
     .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
     .is_verified = true,
     .is_silent = true,
@@ -144,6 +157,12 @@ static bool iceberg_overwrite_applies(struct hazard_check *check)
             is_first = false;
         }
     }
+    if (finding->severity == HAZARD_WARNING) {
+        hazard_doubt_rows(check,
+                          "snapshot expiry can delete a recovered overwrite of this table if "
+                          "another job writes it too",
+                          NULL);
+    }
     return hazard_recovers(check);
 }
 
@@ -171,9 +190,9 @@ static const struct hazard iceberg_overwrite = {
     .cost = "A crash then restarts the job; to keep job recovery, use " HAZARD_ICEBERG_V2
             ", but see JOB-ID.",
     .caveat = "Recoup does not simulate it, and a drill does not show it before snapshots expire. "
-              "If the script defines the table in an Iceberg catalog and without partitions, this "
-              "rule is a warning. With Sink V2 on Flink 1.20, a note remains "
-              "unless ADD JAR or an option such as pipeline.jars shows Iceberg's version.",
+              "If the script defines the table in an Iceberg catalog and without partitions, only "
+              "another writer brings the loss, so a comment must rule that out. Sink V2 on Flink "
+              "1.20 passes only if a JAR or the stage's `sink` shows Iceberg's version.",
     .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
     .is_verified = true,
     .is_silent = true,
@@ -206,6 +225,10 @@ static const char *find_hidden_forward_edge(struct hazard_check *check)
     if (hazard_script(context)->disables_chaining || hazard_value_is(&reading, key, "false")) {
         return "Operator chaining is off";
     }
+    if (config_is_later(context->config, CONFIG_CHAINING) ||
+        config_is_later(context->config, CONFIG_CHAINING_OLD)) {
+        return "A template may turn operator chaining off";
+    }
     // The stages of a job already have the committer of Kafka's other transactional sink.
     return hazard_has_transactions(context) && hazard_has_sink(context, "kafka-upsert")
                ? "The sink has a committer"
@@ -228,7 +251,9 @@ static bool describe_forward_edge(struct hazard_check *check)
                         "their rows if Flink decides their parallelism.",
                         reason);
         // Without a stage that Flink sizes, the files do not show that rows can be lost.
-        bool is_certain = context->job.auto_parallelism > 0 && hazard_version(check) != 0;
+        bool is_certain = context->job.auto_parallelism > 0 && hazard_version(check) != 0 &&
+                          !config_is_later(context->config, CONFIG_CHAINING) &&
+                          !config_is_later(context->config, CONFIG_CHAINING_OLD);
         check->finding->severity = is_certain ? HAZARD_ERROR : HAZARD_WARNING;
         return forgets_forward_groups(check);
     }
@@ -239,6 +264,7 @@ static bool describe_forward_edge(struct hazard_check *check)
     bool has_job = context->job.is_known || context->scenario != NULL;
     check->finding->severity = HAZARD_NOTE;
     bool has_committer = hazard_job_has(&context->job, JOB_COMMITTER) ||
+                         hazard_job_has(&context->job, JOB_REPLACING_COMMITTER) ||
                          hazard_job_has(&context->job, JOB_COMMIT_BY_JOB_ID);
     return (has_job ? hazard_job_has(&context->job, JOB_UNKNOWN_EDGES) && has_committer
                     : !hazard_is_streaming(check)) &&
@@ -250,10 +276,22 @@ static bool forward_edge_applies(struct hazard_check *check)
     if (!describe_forward_edge(check)) {
         return false;
     }
+    const enum flink_exposure exposure = hazard_exposure_to(check, &flink_spreads_forward_rows);
+    if (check->finding->severity == HAZARD_WARNING && exposure == FLINK_AFFECTED) {
+        hazard_doubt_rows(check,
+                          "a recovery loses the rows of a forward edge if Flink decides its "
+                          "parallelism, and the files do not show whether it does",
+                          "set " KEY_AUTO_PARALLELISM
+                          " to false, or job.fixed-parallelism to true");
+    }
     if (hazard_job_has(&check->context->job, JOB_FORWARD_UNION) ||
-        (check->finding->severity == HAZARD_NOTE &&
-         hazard_exposure_to(check, &flink_spreads_forward_rows) != FLINK_UNAFFECTED) ||
-        hazard_is_exposed(check)) {
+        (check->finding->severity == HAZARD_NOTE && exposure != FLINK_UNAFFECTED)) {
+        return true;
+    }
+    // Without a patch number the runs lose the rows, so a known edge stays an error.
+    const enum hazard_severity severity = check->finding->severity;
+    if (hazard_is_exposed(check)) {
+        check->finding->severity = severity;
         return true;
     }
     hazard_describe(check, KEY_AUTO_PARALLELISM,
@@ -321,6 +359,14 @@ static bool kafka_offsets_applies(struct hazard_check *check)
     bool only_ends = script->offset_commit.line == 0 && script->offset_end.line != 0;
     const struct config_place *place = only_ends ? &script->offset_end : &script->offset_commit;
     struct hazard_check reading = *check; // the rule also applies if these values are not known
+    if (place->line == 0 && script->open_offsets.line != 0) {
+        hazard_describe(check, KEY_RECOVERY,
+                        "A template decides whether this Kafka source commits its own offsets.");
+        hazard_doubt_remedy(check, script->open_offsets, "Turn off properties.enable.auto.commit.");
+        hazard_doubt_rows(check, "a rerun skips rows if the Kafka source commits its own offsets",
+                          "pass the script with the value of properties.enable.auto.commit");
+        return !hazard_is_streaming(&reading);
+    }
     if (place->line == 0 && script->listed_offsets.line != 0) {
         hazard_describe(check, KEY_RECOVERY,
                         "With specific-offsets, the table must list every partition. Any other "
@@ -328,6 +374,8 @@ static bool kafka_offsets_applies(struct hazard_check *check)
                         "skips rows.");
         hazard_doubt_remedy(check, script->listed_offsets,
                             "List every partition, or turn off properties.enable.auto.commit.");
+        hazard_doubt_rows(check, "a rerun skips rows of a Kafka partition that the script omits",
+                          NULL);
         return !hazard_is_streaming(&reading);
     }
     hazard_describe(check, KEY_RECOVERY,

@@ -9,6 +9,7 @@
 #define DIRECT_REMEDY                                                                              \
     "Give a table or index a primary key that a retry repeats; with JDBC, the database needs it "  \
     "too. For a stream, let the readers remove duplicates."
+#define HUDI_REMEDY "For Hudi, use INSERT OVERWRITE, or an upsert with a key that a retry repeats."
 #define FILE_REMEDY                                                                                \
     "Call enableCompact on the FileSink's builder, with a size threshold of 1 byte and a "         \
     "ConcatFileCompactor for row formats. No file is then committed before all writers have "      \
@@ -90,8 +91,9 @@ static const struct hazard input_twice = {
                    "only a note if the connector or its version is unknown.",
     .evidence = "12 rows instead of 8 in 2 of 2 crashes on Flink 1.20.5 and 1 of 1 on 2.3.0. With "
                 "job recovery disabled: 8 rows. Iceberg 1.9.2 with its legacy source: 1,500 rows "
-                "instead of 800. JDBC 3.3 duplicated rows, and 4.1 did not. Hudi and HBase were "
-                "read in the source.",
+                "instead of 800. JDBC 3.3 duplicated rows, and 4.1 did not. Hudi 1.0.1, compiled "
+                "without shading: 751 and 758 rows instead of 400, and 400 without job recovery. "
+                "HBase was read in the source.",
     .remedy = "Disable job recovery until the job uses a connector with the Source API (FLIP-27).",
     .cost = "A crash then restarts the job from the beginning. To keep job recovery, replace the "
             "InputFormat source instead.",
@@ -202,6 +204,21 @@ static bool writes_without_transactions(const struct hazard_context *context)
     return false;
 }
 
+static bool appends_to_hudi(const struct hazard_context *context)
+{
+    return hazard_has_sink(context, "hudi") || hazard_has_sink(context, "hudi-bulk");
+}
+
+static void describe_hudi(struct hazard_check *check)
+{
+    check->finding->remedy = HUDI_REMEDY;
+    hazard_describe(check, KEY_RECOVERY, "An append to Hudi repeats %s.",
+                    hazard_has_sink(check->context, "hudi")
+                        ? "the rows of a finished writer that runs again, and all rows if the job "
+                          "starts over after its commit"
+                        : "all rows if the job starts over after its commit");
+}
+
 // `scenario` may be NULL.
 static bool expects_duplicates(const struct scenario *scenario)
 {
@@ -232,6 +249,8 @@ static bool sink_twice_applies(struct hazard_check *check)
         hazard_describe(check, KEY_RECOVERY,
                         "The sink has no transactions, so every writer that runs again repeats its "
                         "rows, with or without job recovery.");
+    } else if (appends_to_hudi(context)) {
+        describe_hudi(check);
     } else if (appends_again(context)) {
         const bool has_other = hazard_has_sink(context, SCENARIO_FILESYSTEM) ||
                                hazard_has_sink(context, "kafka-exactly-once");
@@ -312,6 +331,8 @@ static const struct hazard sink_twice = {
         "repeat the rows of every writer that runs again. So do JDBC, Elasticsearch and OpenSearch "
         "without a primary key, or with one from a function such as UUID() or RAND(). "
         "Iceberg's default sink appends all rows again if its committer runs twice. "
+        "So does an append to Hudi, whose commit also has both attempts of a writer that finished "
+        "twice. "
         "INSERT INTO a filesystem or Hive table can duplicate rows after a crash during "
         "its publication, if the writers also read the source or the table has sink.parallelism. "
         "Upserts are not affected, and IcebergSink and Paimon only by a new job (RESUBMITTED).",
@@ -327,9 +348,13 @@ static const struct hazard sink_twice = {
         "failures that were aimed at the start of the commit left or duplicated rows. "
         "JDBC appends, Kafka's "
         "default sink and an interrupted publication duplicated rows either way. So did "
-        "sink.parallelism on 1.20.5, in 2 of 3 runs with job recovery and 2 of 2 without.",
+        "sink.parallelism on 1.20.5, in 2 of 3 runs with job recovery and 2 of 2 without. "
+        "Hudi 1.0.1 on Flink 1.20.6, for 400 rows: 589 in 3 of 3 TaskManager losses after one "
+        "writer had finished, and 800 in 2 of 2 crashes after the commit without job recovery. "
+        "With job recovery, both crashes gave 400. Hudi was compiled without shading. Its "
+        "bulk_insert, overwrites and merge-on-read tables were read in the source.",
     .remedy = FILE_REMEDY " " HAZARD_ICEBERG_REMEDY
-                          " That sink needs Flink 1.19 or later. " DIRECT_REMEDY,
+                          " That sink needs Flink 1.19 or later. " HUDI_REMEDY " " DIRECT_REMEDY,
     .caveat = "A failure during the commit of the compacted files still duplicates rows or fails "
               "the job, so check the output after a failover. Recoup cannot change the job's code. "
               "With the event log on replicated HDFS, it may therefore narrow the window with "
@@ -352,7 +377,7 @@ static const struct hazard sink_twice = {
 bool hazard_can_duplicate(const struct hazard_job *job)
 {
     return hazard_job_has(job, JOB_COMMITTER) || hazard_job_has(job, JOB_DIRECT_WRITER) ||
-           hazard_job_has(job, JOB_PUBLISHED_SOURCE);
+           hazard_job_has(job, JOB_PUBLISHED_SOURCE) || hazard_job_has(job, JOB_COLLECTED_WRITER);
 }
 
 // Unlike the rule, this ignores high availability, because a fix can enable it.
@@ -360,15 +385,20 @@ static bool can_script_duplicate(const struct hazard_context *context)
 {
     struct hazard_check check = {.context = context};
     return (appends_again(context) || hazard_has_sink(context, "kafka-exactly-once") ||
-            writes_without_transactions(context) || publishes_rebalanced_rows(context)) &&
+            writes_without_transactions(context) || publishes_rebalanced_rows(context) ||
+            appends_to_hudi(context)) &&
            !hazard_is_streaming(&check);
+}
+
+bool hazard_has_repeating_sink(const struct hazard_context *context)
+{
+    return context->job.is_known ? hazard_can_duplicate(&context->job)
+                                 : can_script_duplicate(context);
 }
 
 bool hazard_forbids_duplicates(const struct hazard_context *context)
 {
-    const bool can_duplicate =
-        context->job.is_known ? hazard_can_duplicate(&context->job) : can_script_duplicate(context);
-    return can_duplicate && !context->accepts_duplicates &&
+    return hazard_has_repeating_sink(context) && !context->accepts_duplicates &&
            !hazard_is_suppressed(context, &sink_twice);
 }
 

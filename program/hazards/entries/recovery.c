@@ -354,10 +354,54 @@ static const struct hazard shuffle = {
     .fix = shuffle_fix,
 };
 
+static bool shuffle_tier_applies(struct hazard_check *check)
+{
+    const char *key = hazard_remote_shuffle_key(check);
+    const unsigned version = hazard_version(check);
+    hazard_describe(check, KEY_RECOVERY, "With job recovery and an external shuffle tier, %s.",
+                    version >= 200 ? "the JobManager does not start"
+                    : version != 0 ? "a recovered job fails at each restart"
+                                   : "a recovered job fails, or the JobManager does not start");
+    return key != NULL && strcmp(key, SCENARIO_REMOTE_TIER_KEY) == 0 &&
+           hazard_value(check, KEY_RECOVERY).number != 0 &&
+           !scenario_flink_recovers_nothing(check->context->config->version);
+}
+
+static const struct hazard shuffle_tier = {
+    .name = "SHUFFLE-TIER",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_PARTLY_RUN,
+    .numbers = "H55",
+    .topics = "celeborn",
+    .severity = HAZARD_ERROR,
+    .title = "job recovery with Celeborn's tier fails the job or the JobManager",
+    .benefit = "Lets the job start over after a crash, instead of failing.",
+    .description =
+        "Celeborn's tier for hybrid shuffle keeps its state in the JobManager's memory. Flink 1.20 "
+        "recovers the finished subtasks all the same. Their consumers then fail at each start with "
+        "\"Driver reinitialized or changed\", and the producers never run again. On Flink 2.x, the "
+        "JobManager exits at its start. Recoup assumes the same of any other external tier.",
+    .evidence = "Celeborn 0.7.0, compiled without shading. Flink 1.20.6: 3 of 3 crashed jobs never "
+                "finished, and 2 of 2 did without job recovery. Flink 2.3.0: 2 of 2 JobManagers "
+                "exited, and one started without job recovery. The other releases from 2.0.0 to "
+                "2.4.0 were read in the source.",
+    .remedy = "Disable job recovery. The tier still keeps the partitions of a lost TaskManager.",
+    .cost = "A crash then restarts the job from the beginning.",
+    .side_effects = HAZARD_NO_RECOVERY_EFFECTS,
+    .example = "scenarios/defaults.yaml --set " KEY_SHUFFLE_MODE "=ALL_EXCHANGES_HYBRID_FULL "
+               "--set " KEY_CONSTRAINT "=ALL_PRODUCERS_FINISHED "
+               "--set " SCENARIO_REMOTE_TIER_KEY "=CelebornTierFactory",
+    .example_result = "Cause: SHUFFLE-TIER",
+    .is_verified = true,
+    .rules_out_recovery = true,
+    .applies = shuffle_tier_applies,
+    .fix = hazard_disable_recovery,
+};
+
 static bool remote_shuffle_applies(struct hazard_check *check)
 {
     const char *key = hazard_remote_shuffle_key(check);
-    if (key == NULL || hazard_is_streaming(check)) {
+    if (key == NULL || hazard_is_streaming(check) || shuffle_tier_applies(check)) {
         return false;
     }
     hazard_describe(check, key,
@@ -380,12 +424,15 @@ static const struct hazard remote_shuffle = {
     .description =
         "Flink records job events only if the shuffle master supports batch snapshots. That of "
         "Apache Celeborn does not, and Recoup assumes the same of any unknown service. "
-        "Celeborn's tier for hybrid shuffle keeps its state in the JobManager's memory.",
+        "With Celeborn's tier for hybrid shuffle, job recovery must be off (SHUFFLE-TIER).",
     .evidence = "Flink 1.20.5 and 2.3.0, with a shuffle master without batch snapshots: in 4 of 4 "
                 "crashes, nothing was logged, all subtasks ran again, and the rows were right. "
-                "Celeborn 0.5.4 to 0.7.0 was read in the source. Vendors' builds may differ.",
+                "Celeborn 0.7.0 on Flink 1.20.6: two crashes recovered nothing, and two "
+                "TaskManager losses reran no finished subtask. It was compiled without shading, "
+                "and not run on Flink 2.x or with replication. Vendors' builds may differ.",
     .remedy = "Do not rely on job recovery here. A remote service protects against lost "
-              "TaskManagers instead, which is worth more if they fail far more often.",
+              "TaskManagers instead, which is worth more if they fail far more "
+              "often. " HAZARD_SHUFFLE_WORKERS,
     .example = "scenarios/defaults.yaml --set "
                "config.shuffle-service-factory.class=RemoteShuffleServiceFactory",
     .example_result = "Recovered 0 of 88 finished subtasks",
@@ -442,5 +489,5 @@ static const struct hazard source_restart = {
 };
 
 const struct hazard *const hazards_of_recovery[] = {
-    &recovery_off,   &workers_off, &client_off,  &scheduler,      &shuffle,
+    &recovery_off,   &workers_off, &client_off,  &scheduler,      &shuffle, &shuffle_tier,
     &remote_shuffle, &twice,       &accumulator, &source_restart, NULL};

@@ -3,18 +3,23 @@
 // When the rows of a stage's sink become visible, when they expire, and which commit repeats them.
 #include <string.h>
 
-#include "config/config.h"
-#include "loader/flink_keys.h"
-#include "loader/loader.h"
+#include "loader/flink/tables.h"
 
-// Binds a key that the scenario gives, or else `shown`, which the other files show and may be NULL.
-// Returns the value, or -1 if there is none.
-static int64_t bind_or_follow(struct scenario_loader *loader, enum scenario_section section,
-                              const struct scenario_node *map, const char *path, const char *key,
-                              const struct scenario_node *shown)
+// Returns the typed value of a key that the scenario gives, or -1 if it gives no valid one.
+static int64_t read_stated(enum scenario_section section, const struct scenario_node *stated)
 {
-    const struct scenario_node *given = scenario_node_find(map, key);
-    const struct scenario_node *node = given != NULL ? given : shown;
+    int64_t value = -1;
+    return stated != NULL && stated->kind == SCENARIO_NODE_SCALAR &&
+                   scenario_scalar_read(scenario_options_find(section, stated->key), stated->text,
+                                        &value)
+               ? value
+               : -1;
+}
+
+// Binds and records the value that counts, which may be NULL. Returns it, or -1 if there is none.
+static int64_t bind_merged(struct scenario_loader *loader, enum scenario_section section,
+                           const char *path, const char *key, const struct scenario_node *node)
+{
     const char *canonical = "";
     int64_t value = -1;
     if (node == NULL || !scenario_bind_scalar(loader, scenario_options_find(section, key), node,
@@ -50,18 +55,17 @@ static void bind_transactions(struct scenario_loader *loader, const struct scena
                               const char *path, struct model_stage *stage,
                               const struct scenario_connector *sink)
 {
-    const struct config *file = scenario_config_file(loader);
-    const int64_t script_ns = file != NULL ? file->script.transaction_timeout_ns : 0;
-    const struct scenario_node *shown = NULL;
-    if (script_ns != 0 && script_ns != sink->transaction_timeout_ns) {
-        char text[SCENARIO_UNITS_TEXT];
-        scenario_units_duration_text(script_ns, text);
-        shown = shown_value(loader, scenario_copy_text(&loader->memory, text),
-                            "transaction.timeout.ms in the SQL script", false);
+    static const char key[] = "transaction-timeout";
+    const struct scenario_node *node = scenario_node_find(map, key);
+    const int64_t stated_ns = read_stated(SCENARIO_SECTION_STAGE, node);
+    const struct scenario_evidence shown = scenario_timeout_evidence(loader, stated_ns);
+    if ((node == NULL || stated_ns >= 0) &&
+        scenario_merge_fact(loader, SCENARIO_FACT_TRANSACTION_TIMEOUT, node, &shown) &&
+        scenario_config_file(loader)->script.transaction_timeout_ns !=
+            sink->transaction_timeout_ns) {
+        node = shown_value(loader, shown.value, "transaction.timeout.ms in the SQL script", false);
     }
-    loader->states_transaction_timeout |= scenario_node_find(map, "transaction-timeout") != NULL;
-    const int64_t timeout_ns =
-        bind_or_follow(loader, SCENARIO_SECTION_STAGE, map, path, "transaction-timeout", shown);
+    const int64_t timeout_ns = bind_merged(loader, SCENARIO_SECTION_STAGE, path, key, node);
     stage->transaction_timeout_ns = timeout_ns > 0 ? timeout_ns : sink->transaction_timeout_ns;
 }
 
@@ -73,14 +77,12 @@ static const struct scenario_node *find_write_mode(struct scenario_loader *loade
     const char *mode = NULL;
     for (const struct config_sink *at = file != NULL ? file->script.sinks : NULL; at != NULL;
          at = at->next) {
-        if (config_sink_connector(file, at) != sink) {
+        const char *own = scenario_table_write_mode(at);
+        if (config_sink_connector(scenario_config_so_far(loader), at) != sink) {
             continue;
         }
-        if (!at->overwrites && !at->upserts && !at->is_described) {
-            return NULL; // only the catalog knows whether the table has a primary key
-        }
-        const char *own = at->overwrites ? "overwrite" : at->upserts ? "upsert" : "append";
-        if (mode != NULL && (strcmp(mode, "append") == 0) != (strcmp(own, "append") == 0)) {
+        if (own == NULL ||
+            (mode != NULL && (strcmp(mode, "append") == 0) != (strcmp(own, "append") == 0))) {
             return NULL;
         }
         mode = own;
@@ -94,12 +96,34 @@ static void bind_write_mode(struct scenario_loader *loader, const struct scenari
                             const char *path, struct model_stage *stage,
                             const struct scenario_connector *sink)
 {
-    const int64_t mode = bind_or_follow(loader, SCENARIO_SECTION_STAGE, map, path, "write-mode",
-                                        find_write_mode(loader, sink));
+    const struct scenario_node *stated = scenario_node_find(map, "write-mode");
+    if (read_stated(SCENARIO_SECTION_STAGE, stated) >= 0) {
+        const struct scenario_evidence shown =
+            scenario_write_mode_evidence(loader, sink, stated->text);
+        (void)scenario_merge_fact(loader, SCENARIO_FACT_WRITE_MODE, stated, &shown);
+    }
+    const int64_t mode = bind_merged(loader, SCENARIO_SECTION_STAGE, path, "write-mode",
+                                     stated != NULL ? stated : find_write_mode(loader, sink));
     // job.overwrite is bound by now if the scenario gives it. That of a script is for other tables.
     const bool overwrites = mode < 0 && loader->draft.config.overwrites;
     stage->appends_once = mode <= 0 && !overwrites;
     stage->is_append_assumed = mode < 0 && !overwrites;
+}
+
+// Nobody accepts an empty table, so a comment on the rule says that the user's build has the fix.
+// The runs then show what else can happen to the rows.
+static void bind_lost_commit(struct scenario_loader *loader, const char *path,
+                             struct model_stage *stage, const struct scenario_connector *sink)
+{
+    const struct config *files = scenario_config_so_far(loader);
+    const char *rule = sink->loses_commit_rule;
+    if (config_allows(files, rule, loader->scenario->today) ||
+        config_avoids_defect(files, sink->loses_commit)) {
+        scenario_buffer_print(&loader->memory, &loader->canonical, "%s.fixed = %s\n", path, rule);
+        loader->fixed_rules |= UINT64_C(1) << model_root_cause_named(rule);
+    } else {
+        stage->commit_lost_to = model_root_cause_named(rule);
+    }
 }
 
 void scenario_bind_commit(struct scenario_loader *loader, const struct scenario_node *map,
@@ -111,7 +135,8 @@ void scenario_bind_commit(struct scenario_loader *loader, const struct scenario_
     if (sink->transaction_timeout_ns != 0) {
         bind_transactions(loader, map, path, stage, sink);
     } else {
-        reject_key(loader, map, "transaction-timeout", "'sink: kafka-exactly-once'");
+        reject_key(loader, map, "transaction-timeout",
+                   "'sink: kafka-exactly-once' or 'sink: kafka-upsert-exactly-once'");
     }
     if (scenario_connector_commits_once(sink)) {
         bind_write_mode(loader, map, path, stage, sink);
@@ -120,7 +145,7 @@ void scenario_bind_commit(struct scenario_loader *loader, const struct scenario_
     }
     if (sink->loses_commit != NULL &&
         scenario_exposure_to(loader, sink->loses_commit) == FLINK_AFFECTED) {
-        stage->commit_lost_to = model_root_cause_named(sink->loses_commit_rule);
+        bind_lost_commit(loader, path, stage, sink);
     }
 }
 
@@ -135,6 +160,24 @@ static const char *find_resubmission(const struct scenario_loader *loader)
     return file != NULL && config_fixes_job_id(file) ? "same-id" : "new-id";
 }
 
+// The operator draws a new ID when it resubmits a failed job, unless the user has fixed one.
+static void bind_fixed_job_id(struct scenario_loader *loader, const struct model_stage *stages)
+{
+    struct model_config *config = &loader->draft.config;
+    const struct config *files = scenario_config_so_far(loader);
+    bool depends_on_id = false;
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        depends_on_id = depends_on_id || (stages[i].appends_once && stages[i].commits_by_job_id);
+    }
+    config->keeps_job_id = config->resubmits_failed && depends_on_id &&
+                           (config_find(files, CONFIG_MASTER, CONFIG_JOB_ID) != NULL ||
+                            scenario_flink_is_later(files, CONFIG_JOB_ID));
+    if (config->keeps_job_id) {
+        scenario_record(loader, "config." CONFIG_JOB_ID, "fixed",
+                        shown_value(loader, "fixed", "the configuration sets it", false));
+    }
+}
+
 void scenario_bind_resubmission(struct scenario_loader *loader, struct model_stage *stages)
 {
     enum { NEW_ID, SAME_ID };
@@ -143,17 +186,30 @@ void scenario_bind_resubmission(struct scenario_loader *loader, struct model_sta
     for (uint32_t i = 0; i < n_stages; i++) {
         appends = appends || stages[i].appends_once;
     }
-    const char *shown = appends ? find_resubmission(loader) : NULL;
-    const int64_t kind = bind_or_follow(
-        loader, SCENARIO_SECTION_JOB, scenario_node_find(loader->root, "job"), "job",
-        "resubmission",
-        shown != NULL ? shown_value(loader, shown, "a new JobManager runs main() again", false)
-                      : NULL);
+    const struct config *file = scenario_config_file(loader);
+    const struct scenario_node *node =
+        scenario_node_find(scenario_node_find(loader->root, "job"), "resubmission");
+    const int64_t stated = read_stated(SCENARIO_SECTION_JOB, node);
+    struct scenario_evidence shown = {.value = appends ? find_resubmission(loader) : NULL,
+                                      .rank = scenario_rank_of_files(loader),
+                                      .agrees = stated < 0 || !scenario_shows_all_options(file)};
+    if (shown.value != NULL && file != NULL) {
+        const bool is_same = strcmp(shown.value, "same-id") == 0;
+        shown.clause =
+            is_same ? "the application has a fixed job ID" : "the application has no fixed job ID";
+        shown.place = (struct config_place){file->path, file->line};
+        shown.agrees = shown.agrees || (stated == SAME_ID) == is_same;
+    }
+    if (scenario_merge_fact(loader, SCENARIO_FACT_RESUBMISSION, node, &shown)) {
+        node = shown_value(loader, shown.value, "a new JobManager runs main() again", false);
+    }
+    const int64_t kind = bind_merged(loader, SCENARIO_SECTION_JOB, "job", "resubmission", node);
     for (uint32_t i = 0; i < n_stages; i++) {
         stages[i].appends_per_master =
             stages[i].appends_once &&
             (kind == NEW_ID || (kind == SAME_ID && !stages[i].commits_by_job_id));
     }
+    bind_fixed_job_id(loader, stages);
 }
 
 static bool is_single(const struct model_stage *stage)
@@ -179,26 +235,41 @@ static bool allows_copies(const struct model_stage *sink)
            scenario_connectors_find(sink->sink_connector)->allows_copies;
 }
 
+// `sink` may be NULL.
+static void mark_writer(struct model_stage *writer, const struct scenario_connector *sink)
+{
+    writer->is_writer = true;
+    if (sink != NULL && sink->has_coordinator) {
+        writer->coordinator.present = true;
+        writer->coordinator.batch_snapshot = false;
+        writer->is_collected = sink->commit == SCENARIO_COMMIT_COLLECTS;
+        writer->keeps_stale_files = sink->keeps_stale_files;
+    }
+}
+
 void scenario_find_writers(struct model_stage *stages, uint32_t n_stages)
 {
     for (uint32_t i = 0; i < n_stages; i++) {
         struct model_stage *sink = &stages[i];
+        const struct scenario_connector *connector =
+            sink->sink_connector != NULL ? scenario_connectors_find(sink->sink_connector) : NULL;
         sink->is_writer = sink->is_writer || sink->writes_directly || sink->is_published;
         // No committer runs twice at once, and neither does anything that is chained to one.
         sink->forbids_copies = sink->commits || sink->is_idle_committer || sink->writes_directly ||
                                !allows_copies(sink);
-        if (!sink->commits && !sink->appends_once && sink->commit_lost_to == MODEL_ROOT_UNKNOWN) {
+        if (!sink->commits && !sink->appends_once && sink->commit_lost_to == MODEL_ROOT_UNKNOWN &&
+            (connector == NULL || !connector->has_coordinator)) {
             continue;
         }
         sink->collector = find_collector(stages, i);
         if (sink->collector == MODEL_NO_STAGE) {
-            sink->is_writer = true;
+            mark_writer(sink, connector);
             continue;
         }
         sink->forbids_copies = stages[sink->collector].forbids_copies = true;
         for (uint32_t k = 0; k < stages[sink->collector].n_inputs; k++) {
             struct model_stage *writer = &stages[stages[sink->collector].inputs[k].stage];
-            writer->is_writer = true;
+            mark_writer(writer, connector);
             writer->forbids_copies = writer->forbids_copies || !allows_copies(sink);
         }
     }

@@ -254,9 +254,16 @@ static const struct scenario_flink_key rows[] = {
          "ShuffleServiceOptions"),
      .bind = scenario_flink_bind_shuffle_service},
     {APPLIED(SCENARIO_REMOTE_TIER_KEY, SCENARIO_SPECIAL, "a class", 0, 0, NULL, NONE,
-             "An external tier of the hybrid shuffle. None is known to support recovery.",
+             "An external tier of the hybrid shuffle, such as Celeborn's. Its partitions survive "
+             "their TaskManager, but job recovery fails the job.",
              "NettyShuffleEnvironmentOptions"),
      .bind = scenario_flink_bind_remote_tier, .since = FLINK_1_20},
+    {.option = {SCENARIO_SECTION_CONFIG, SCENARIO_RESTART_FAILED_KEY, SCENARIO_BOOLEAN, NULL, 0, 0,
+                NULL, 0, CONFIG(resubmits_failed), NONE,
+                "Whether the Kubernetes operator submits a FAILED job again, which repeats the "
+                "rows that the job has left.",
+                "Flink Kubernetes operator 1.16 KubernetesOperatorConfigOptions"},
+     .implied_default = "false"},
     {APPLIED("yarn.application-attempts", SCENARIO_COUNT32, NULL, 1, INT32_MAX, NULL, NONE,
              "YARN: how often the JobManager may start (default 2, or 1 without HA).",
              "YarnConfigOptions"),

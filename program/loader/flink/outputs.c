@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The places at which a recovery can lose a job's rows: forward edges and overwriting publications.
-#include "config/config.h"
-#include "loader/loader.h"
+#include "loader/flink/tables.h"
 
 #define DEFAULT_MAX_PARALLELISM 128u
 
@@ -50,10 +49,11 @@ static void check_max_parallelism(struct scenario_loader *loader, const struct s
 static void bind_overwrite(struct scenario_loader *loader, const struct scenario_node *job)
 {
     struct model_config *config = &loader->draft.config;
-    const struct scenario_node *options = scenario_node_find(loader->root, "config");
-    const struct config *file = options != NULL ? options->cluster : NULL;
-    config->knows_overwrites = scenario_node_find(job, "overwrite") != NULL;
-    if (config->knows_overwrites || file == NULL || config_find_overwrite(&file->script) == NULL) {
+    const struct scenario_node *stated = scenario_node_find(job, "overwrite");
+    const struct scenario_evidence shown = scenario_overwrite_evidence(loader, config->overwrites);
+    config->knows_overwrites = stated != NULL;
+    if (!scenario_merge_fact(loader, SCENARIO_FACT_OVERWRITE, stated, &shown) ||
+        config_find_overwrite(&scenario_config_file(loader)->script) == NULL) {
         return;
     }
     // A stored scenario has no script, so it needs the key.
@@ -71,7 +71,7 @@ static void find_direct_writer(struct model_stage *stages, struct model_stage *s
 {
     stage->is_idle_committer = stage->is_idle_committer && stage->n_inputs == 1 &&
                                stage->inputs[0].exchange == RECOUP_POINTWISE;
-    if (stage->is_idle_committer) {
+    if (stage->is_idle_committer && stage->writes_directly) {
         stage->writes_directly = false;
         stages[stage->inputs[0].stage].writes_directly = true;
     }
@@ -122,6 +122,7 @@ void scenario_describe_outputs(struct scenario_loader *loader, struct model_stag
         config->profile == RECOUP_PROFILE_FLINK_1_20 && loader->flink <= FLINK_1_20;
     bind_overwrite(loader, job);
     scenario_bind_resubmission(loader, stages);
+    scenario_check_tables(loader);
     for (uint32_t i = 0; i < config->n_stages; i++, item = item->next) {
         struct model_stage *stage = &stages[i];
         check_max_parallelism(loader, item, stage);

@@ -4,8 +4,7 @@
 #include <string.h>
 
 #include "config/releases.h"
-#include "loader/flink_keys.h"
-#include "loader/loader.h"
+#include "loader/flink/facts.h"
 
 const char *scenario_flink_profile(const char *version)
 {
@@ -31,11 +30,28 @@ static bool has_other_profile(const struct scenario_loader *loader, const char *
            strcmp(given->text, nearest_profile(version)) != 0;
 }
 
-// Returns the scenario's own release, or NULL if it has none or something overrules it. As with the
-// profile, --set wins over the configuration file, and that file over the scenario.
-static const struct scenario_node *find_stated(struct scenario_loader *loader, const char *of_file)
+static struct scenario_evidence find_evidence(struct scenario_loader *loader,
+                                              const struct config *cluster)
+{
+    if (cluster == NULL || cluster->release == NULL) {
+        return (struct scenario_evidence){0};
+    }
+    return (struct scenario_evidence){
+        .value = cluster->version,
+        .clause = scenario_print(&loader->memory, "the configuration is for Flink %.10s",
+                                 cluster->version),
+        .place = cluster->release->place,
+        .rank = scenario_rank_of_files(loader),
+        .is_guess = cluster->release->weight >= CONFIG_RELEASE_GUESS};
+}
+
+// Returns the scenario's own release, or NULL if it has none or something overrules it.
+static const struct scenario_node *find_stated(struct scenario_loader *loader,
+                                               const struct config *cluster)
 {
     const struct scenario_node *node = scenario_node_find(loader->root, FLINK_RELEASE_KEY);
+    const struct scenario_node *profile = scenario_node_find(loader->root, "profile");
+    struct scenario_evidence shown = find_evidence(loader, cluster);
     if (node == NULL) {
         return NULL;
     }
@@ -48,54 +64,59 @@ static const struct scenario_node *find_stated(struct scenario_loader *loader, c
                            : scenario_node_kind_text(node));
         return NULL;
     }
-    const bool is_set = loader->has_set_release;
-    if (!is_set && of_file[0] != '\0' && strcmp(of_file, node->text) != 0 &&
-        !flink_release_refines(node->text, of_file)) {
-        if (!loader->has_set_config) {
-            scenario_warning(loader, node->place,
-                             "the configuration is for Flink %.10s, so " FLINK_RELEASE_KEY
-                             " is ignored",
-                             of_file);
-        }
+    shown.agrees = shown.value != NULL && flink_releases_agree(node->text, shown.value);
+    if (scenario_merge_fact(loader, SCENARIO_FACT_RELEASE, node, &shown)) {
         return NULL;
     }
-    if (has_other_profile(loader, node->text) && is_set == loader->has_set_profile) {
+    if (has_other_profile(loader, node->text) && node->is_set == profile->is_set) {
         scenario_error(loader, node->place,
                        "Flink %s needs the profile %s; change one of the two", node->text,
                        nearest_profile(node->text));
     }
     // A sweep over profiles also runs those that the release does not belong to.
-    return has_other_profile(loader, node->text) && loader->has_set_profile ? NULL : node;
+    return has_other_profile(loader, node->text) && profile->is_set ? NULL : node;
 }
 
-// --set wins over the file, and the file over the scenario. The scenario's `hardened` is no version
-// of Flink, so only --config replaces it.
-static void follow_profile(struct scenario_loader *loader, bool is_stated)
+static void reject_mixed_releases(struct scenario_loader *loader, const struct config *cluster)
+{
+    const struct config_release *first = cluster->release;
+    const struct config_release *second = cluster->other_release;
+    scenario_error(loader, scenario_no_place(),
+                   "%s:%u shows Flink %.10s, but %s:%u shows %.10s; correct one of the two "
+                   "(MIXED-RELEASES)",
+                   first->place.path, (unsigned)first->place.line, first->text, second->place.path,
+                   (unsigned)second->place.line, second->text);
+}
+
+// `hardened` is no version of Flink, so only --config replaces it.
+static void follow_profile(struct scenario_loader *loader, const struct config *cluster,
+                           bool is_stated)
 {
     const struct scenario_node *given = scenario_node_find(loader->root, "profile");
     const char *version = loader->flink_version;
-    const char *profile = is_stated ? nearest_profile(version) : scenario_flink_profile(version);
     const char *origin = is_stated ? FLINK_RELEASE_KEY : "config-file";
+    struct scenario_evidence shown = find_evidence(loader, cluster);
+    shown.value = is_stated ? nearest_profile(version) : scenario_flink_profile(version);
     if (given == NULL) {
+        (void)scenario_merge_fact(loader, SCENARIO_FACT_PROFILE, NULL, &shown);
         loader->lacked_profile = loader->lacked_profile || !is_stated;
         scenario_select_value(loader, "profile", nearest_profile(version), origin);
         return;
     }
-    if (profile == NULL || given->kind != SCENARIO_NODE_SCALAR ||
-        scenario_choice_index(SCENARIO_PROFILES, given->text, false) < 0 ||
-        strcmp(given->text, profile) == 0) {
+    if (given->kind != SCENARIO_NODE_SCALAR ||
+        scenario_choice_index(SCENARIO_PROFILES, given->text, false) < 0) {
         return;
     }
-    bool is_flink = strcmp(given->text, "hardened") != 0;
-    bool is_replaced = !loader->has_set_profile && (is_flink || loader->has_set_config);
-    if (is_flink && !is_stated && (loader->has_set_profile || !loader->has_set_config)) {
-        scenario_warning(loader, given->place,
-                         "the configuration is for Flink %.10s, but the profile is %s; %s is "
-                         "simulated",
-                         version, given->text, is_replaced ? profile : given->text);
+    const bool keeps_hardened =
+        strcmp(given->text, "hardened") == 0 && (given->is_set || !loader->has_set_config);
+    shown.agrees = keeps_hardened || (shown.value != NULL && strcmp(given->text, shown.value) == 0);
+    shown.rank = is_stated ? SCENARIO_RANK_REPLACING : shown.rank;
+    // Beside a stated release, another profile is an error already.
+    if (is_stated && !shown.agrees && given->is_set) {
+        return;
     }
-    if (is_replaced) {
-        scenario_select_value(loader, "profile", profile, origin);
+    if (scenario_merge_fact(loader, SCENARIO_FACT_PROFILE, given, &shown)) {
+        scenario_select_value(loader, "profile", shown.value, origin);
     }
 }
 
@@ -122,10 +143,13 @@ void scenario_follow_release(struct scenario_loader *loader)
     const struct scenario_node *config = scenario_node_find(loader->root, "config");
     const struct config *cluster = config != NULL ? config->cluster : NULL;
     const char *of_file = cluster != NULL ? cluster->version : "";
-    const struct scenario_node *stated = find_stated(loader, of_file);
+    const struct scenario_node *stated = find_stated(loader, cluster);
+    if (cluster != NULL && cluster->other_release != NULL && (stated == NULL || !stated->is_set)) {
+        reject_mixed_releases(loader, cluster);
+    }
     loader->flink_version = stated != NULL ? stated->text : of_file;
     if (stated != NULL || cluster != NULL) {
-        follow_profile(loader, stated != NULL);
+        follow_profile(loader, cluster, stated != NULL);
         warn_of_version(loader,
                         stated != NULL ? stated->place : scenario_file_place(config->place.file));
     }

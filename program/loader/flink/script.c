@@ -3,9 +3,7 @@
 // Gives the first and last stages of a job the sources and sinks that its SQL scripts show.
 #include <string.h>
 
-#include "config/config.h"
-#include "loader/loader.h"
-#include "util/names.h"
+#include "loader/flink/tables.h"
 
 // The later stages are not yet checked, so any node can have the wrong kind.
 static const struct scenario_node *find_member(const struct scenario_node *map, const char *key,
@@ -16,7 +14,7 @@ static const struct scenario_node *find_member(const struct scenario_node *map, 
     return member != NULL && member->kind == kind ? member : NULL;
 }
 
-static const struct scenario_node *first_stage(const struct scenario_loader *loader)
+const struct scenario_node *scenario_first_stage(const struct scenario_loader *loader)
 {
     return scenario_node_find(scenario_node_find(loader->root, "job"), "stages")->first;
 }
@@ -26,7 +24,7 @@ static const struct scenario_node *first_stage(const struct scenario_loader *loa
 bool scenario_stage_names_sink(const struct scenario_loader *loader,
                                const struct scenario_connector *sink)
 {
-    for (const struct scenario_node *stage = first_stage(loader); stage != NULL;
+    for (const struct scenario_node *stage = scenario_first_stage(loader); stage != NULL;
          stage = stage->next) {
         const struct scenario_node *named = find_member(stage, "sink", SCENARIO_NODE_SCALAR);
         if (named != NULL && strcmp(named->text, sink->name) == 0) {
@@ -36,41 +34,52 @@ bool scenario_stage_names_sink(const struct scenario_loader *loader,
     return false;
 }
 
-// 0 if the runs show no duplicate rows for the sink. Without transactions, any rerun gives some.
-static unsigned rank_risk(const struct scenario_connector *sink)
-{
-    if (sink == NULL || sink->writer == SCENARIO_WRITER_PUBLISHED) {
-        return 0;
-    }
-    if (sink->commit == SCENARIO_COMMIT_DIRECT) {
-        return 2;
-    }
-    return sink->commit == SCENARIO_COMMIT_DUPLICATES || sink->commit == SCENARIO_COMMIT_APPENDS;
-}
-
 struct script_sink {
     const struct scenario_connector *connector; // may be NULL
     bool is_mixed;                              // the script has other kinds of sink too
 };
 
 // Of several kinds of sink, returns the riskiest that no stage names.
-static struct script_sink find_script_sink(const struct scenario_loader *loader)
+static struct script_sink find_script_sink(struct scenario_loader *loader)
 {
-    const struct config *file = scenario_config_file(loader);
-    if (file == NULL || file->script.sinks == NULL) {
+    if (scenario_config_file(loader) == NULL ||
+        scenario_config_file(loader)->script.sinks == NULL) {
         return (struct script_sink){0};
     }
+    const struct config *file = scenario_config_so_far(loader);
     const struct scenario_connector *first = config_sink_connector(file, file->script.sinks);
     const struct scenario_connector *riskiest = NULL;
     bool is_mixed = false;
     for (const struct config_sink *at = file->script.sinks; at != NULL; at = at->next) {
         const struct scenario_connector *sink = config_sink_connector(file, at);
         is_mixed = is_mixed || sink != first;
-        if (rank_risk(sink) > rank_risk(riskiest) && !scenario_stage_names_sink(loader, sink)) {
+        if (scenario_rank_risk(sink) > scenario_rank_risk(riskiest) &&
+            !scenario_stage_names_sink(loader, sink)) {
             riskiest = sink;
         }
     }
     return (struct script_sink){.connector = is_mixed ? riskiest : first, .is_mixed = is_mixed};
+}
+
+// Returns the riskiest sink of the scripts that `named` stands for, unless one is `named` itself.
+static struct script_sink find_refinement(struct scenario_loader *loader,
+                                          const struct scenario_connector *named)
+{
+    const struct config *file = scenario_config_file(loader);
+    const struct scenario_connector *riskiest = NULL;
+    for (const struct config_sink *at = file != NULL && named != NULL ? file->script.sinks : NULL;
+         at != NULL; at = at->next) {
+        const struct scenario_connector *sink =
+            config_sink_connector(scenario_config_so_far(loader), at);
+        if (sink == named) {
+            return (struct script_sink){0};
+        }
+        if (sink != NULL && scenario_script_refines(sink, named) &&
+            (riskiest == NULL || scenario_rank_risk(sink) > scenario_rank_risk(riskiest))) {
+            riskiest = sink;
+        }
+    }
+    return (struct script_sink){.connector = riskiest};
 }
 
 static bool has_consumer(const struct scenario_node *map, const char *name)
@@ -91,38 +100,37 @@ static bool has_consumer(const struct scenario_node *map, const char *name)
     return false;
 }
 
+bool scenario_is_last_stage(const struct scenario_node *map)
+{
+    const struct scenario_node *name = find_member(map, "name", SCENARIO_NODE_SCALAR);
+    return name != NULL && !has_consumer(map, name->text);
+}
+
 // Whether the stage at `map` writes every table of the scripts.
 static bool writes_all_tables(const struct scenario_loader *loader, const struct scenario_node *map)
 {
-    for (const struct scenario_node *stage = first_stage(loader); stage != NULL;
+    for (const struct scenario_node *stage = scenario_first_stage(loader); stage != NULL;
          stage = stage->next) {
-        const struct scenario_node *name = find_member(stage, "name", SCENARIO_NODE_SCALAR);
-        if (stage != map && name != NULL && !has_consumer(stage, name->text)) {
+        if (stage != map && scenario_is_last_stage(stage)) {
             return false;
         }
     }
     return scenario_config_file(loader)->script.second_job_line == 0;
 }
 
-// An archive does not show the write mode, so `import` names the sink that appends.
-static bool is_write_mode_of(const struct scenario_connector *sink,
-                             const struct scenario_node *named)
+// Returns the connector that a `sink` names, or NULL.
+static const struct scenario_connector *find_named(const struct scenario_node *named)
 {
-    if (named->kind != SCENARIO_NODE_SCALAR || sink->commit != SCENARIO_COMMIT_SAFE) {
-        return false;
-    }
-    return (strcmp(named->text, "iceberg-append") == 0 &&
-            util_starts_with(sink->name, "iceberg-")) ||
-           (strcmp(named->text, "jdbc") == 0 && util_starts_with(sink->name, "jdbc-"));
+    return named != NULL && named->kind == SCENARIO_NODE_SCALAR
+               ? scenario_connectors_find(named->text)
+               : NULL;
 }
 
 static bool contradicts_commits(const struct scenario_connector *sink,
                                 const struct scenario_node *map, const struct model_stage *stage)
 {
-    bool commits =
-        sink->commit == SCENARIO_COMMIT_DUPLICATES || sink->commit == SCENARIO_COMMIT_APPENDS;
-    return scenario_node_find(map, "commits") != NULL && stage->commits != commits &&
-           !sink->has_idle_committer;
+    return scenario_node_find(map, "commits") != NULL &&
+           stage->commits != scenario_connector_has_committer(sink) && !sink->has_idle_committer;
 }
 
 bool scenario_is_single_committer(const struct scenario_node *map, const struct model_stage *stage)
@@ -136,14 +144,26 @@ const struct scenario_node *scenario_find_sink(struct scenario_loader *loader,
                                                const struct model_stage *stage)
 {
     const struct scenario_node *named = scenario_node_find(map, "sink");
-    const struct script_sink found = find_script_sink(loader);
+    const struct scenario_connector *own = find_named(named);
+    const struct script_sink found =
+        named != NULL ? find_refinement(loader, own) : find_script_sink(loader);
     const struct scenario_connector *sink = found.connector;
+    if (own != NULL) {
+        scenario_merge_sink(loader, named, own);
+    }
     // A stage without a sink is already simulated as one that the JobManager publishes.
     if (sink == NULL || sink->writer == SCENARIO_WRITER_PUBLISHED ||
-        sink->commit == SCENARIO_COMMIT_UNKNOWN || contradicts_commits(sink, map, stage)) {
+        sink->commit == SCENARIO_COMMIT_UNKNOWN) {
         return named;
     }
-    if (named != NULL ? !is_write_mode_of(sink, named) : has_consumer(map, stage->name)) {
+    if (named == NULL && has_consumer(map, stage->name)) {
+        return named;
+    }
+    if (contradicts_commits(sink, map, stage)) {
+        // Of several last stages, this one may write another table.
+        if (named == NULL && (!found.is_mixed || writes_all_tables(loader, map))) {
+            scenario_merge_commits(loader, scenario_node_find(map, "commits"), sink);
+        }
         return named;
     }
     // Such a stage has the writers, which commit nothing. SINK-TWICE still warns of the committer.
@@ -152,7 +172,7 @@ const struct scenario_node *scenario_find_sink(struct scenario_loader *loader,
     }
     if (found.is_mixed && !writes_all_tables(loader, map)) {
         scenario_error(loader, map->place,
-                       "the SQL script has several kinds of sink, of which %s can duplicate rows; "
+                       "the SQL script has several kinds of sink, of which %s can damage rows; "
                        "name the one that this stage writes, as in 'sink: %s', or with --set "
                        "job.stages.%s.sink=%s",
                        sink->name, sink->name, stage->name, sink->name);
@@ -169,7 +189,7 @@ const struct scenario_node *scenario_find_sink(struct scenario_loader *loader,
 
 static bool has_stated_source(const struct scenario_loader *loader)
 {
-    for (const struct scenario_node *stage = first_stage(loader); stage != NULL;
+    for (const struct scenario_node *stage = scenario_first_stage(loader); stage != NULL;
          stage = stage->next) {
         if (find_member(stage, "source", SCENARIO_NODE_MAP) != NULL) {
             return true;
@@ -188,8 +208,8 @@ static const char *name_of_source(const struct config *file, const struct config
     return kind == SCENARIO_SOURCE_INPUT_FORMAT ? SCENARIO_INPUT_FORMAT : SCENARIO_OTHER_CONNECTOR;
 }
 
-// Whether the scripts show the kind of every source. A connector's version is not in them.
-static bool shows_all_sources(const struct config *file)
+// A connector's version is not in the scripts.
+bool scenario_shows_all_sources(const struct config *file)
 {
     for (const struct config_source *at = file->script.sources; at != NULL; at = at->next) {
         if (at->connector == NULL || at->connector->input_format_versions != NULL ||
@@ -197,7 +217,8 @@ static bool shows_all_sources(const struct config *file)
             return false;
         }
     }
-    return file->script.sources != NULL && file->script.unknown.count == 0;
+    return file->script.sources != NULL && file->script.unknown.count == 0 &&
+           file->script.open_source.line == 0;
 }
 
 const struct scenario_node *scenario_find_source(struct scenario_loader *loader,
@@ -208,10 +229,11 @@ const struct scenario_node *scenario_find_source(struct scenario_loader *loader,
                                               .is_from_script = true};
     const struct config *file = scenario_config_file(loader);
     if (stage->n_inputs > 0 || scenario_node_find(map, "source") != NULL || file == NULL ||
-        scenario_node_find(map, "coordinator") != NULL || !shows_all_sources(file) ||
+        scenario_node_find(map, "coordinator") != NULL || !scenario_shows_all_sources(file) ||
         has_stated_source(loader)) {
         return scenario_node_find(map, "source");
     }
+    file = scenario_config_so_far(loader);
     const struct config_source *first = file->script.sources;
     for (const struct config_source *at = first->next; at != NULL; at = at->next) {
         if (config_source_kind(file, at) != config_source_kind(file, first)) {

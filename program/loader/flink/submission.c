@@ -7,8 +7,6 @@
 
 #include "loader/loader.h"
 
-#define SLOTS_KEY "taskmanager.numberOfTaskSlots"
-
 static const char *text_of(const struct scenario_node *node)
 {
     return node != NULL && node->kind == SCENARIO_NODE_SCALAR ? node->text : "";
@@ -38,7 +36,7 @@ bool scenario_flink_rejects_exchanges(const struct scenario_flink_exchanges *exc
 }
 
 // Arguments and statements are laid over a config.yaml that Recoup has not seen.
-static bool shows_all_options(const struct config *cluster)
+bool scenario_shows_all_options(const struct config *cluster)
 {
     return cluster != NULL && cluster->n_blocks > 0 && config_missing(cluster) == NULL &&
            cluster->blocks[0].wrapper != CONFIG_WRAPPER_DYNAMIC;
@@ -47,7 +45,8 @@ static bool shows_all_options(const struct config *cluster)
 static bool lacks_storage(const struct scenario_loader *loader, const struct scenario_node *config)
 {
     const struct scenario_draft *draft = &loader->draft;
-    if (config == NULL || !shows_all_options(config->cluster) || draft->storage_dir != NULL ||
+    if (config == NULL || !scenario_shows_all_options(config->cluster) ||
+        draft->storage_dir != NULL ||
         scenario_flink_is_later(config->cluster, "high-availability.storageDir") ||
         scenario_flink_ha_is_managed(
             text_of(scenario_config_node(config, "high-availability.type")))) {
@@ -70,7 +69,10 @@ void scenario_bind_submission(struct scenario_loader *loader, const struct scena
     if (model->profile != RECOUP_PROFILE_FLINK_1_20) {
         return;
     }
+    const bool exits_at_start =
+        model->has_shuffle_tier && model->options.recovery_enabled && loader->flink >= FLINK_2_0;
     model->rejection = lacks_storage(loader, config)                  ? MODEL_ROOT_STORAGE_DIR
+                       : exits_at_start                               ? MODEL_ROOT_SHUFFLE_TIER
                        : scenario_flink_rejects_exchanges(&exchanges) ? MODEL_ROOT_SHUFFLE
                                                                       : MODEL_ROOT_UNKNOWN;
     // Other options of the file decide it too, so the scenario's identity must include it.
@@ -100,7 +102,7 @@ void scenario_flink_bind_slot_limit(struct scenario_loader *loader,
 void scenario_limit_slots(struct scenario_loader *loader)
 {
     const struct scenario_node *config = scenario_node_find(loader->root, "config");
-    const struct scenario_node *stated = scenario_node_find(config, SLOTS_KEY);
+    const struct scenario_node *stated = scenario_node_find(config, SCENARIO_SLOTS_KEY);
     struct model_cluster *cluster = &loader->draft.config.cluster;
     uint64_t wanted = (uint64_t)cluster->workers * cluster->slots;
     uint32_t limit = loader->draft.slot_limit;
@@ -108,19 +110,15 @@ void scenario_limit_slots(struct scenario_loader *loader)
     bool is_stated = scenario_units_integer(text_of(stated), &slots) == SCENARIO_UNITS_OK &&
                      slots > 0 && slots <= MODEL_SLOTS_MAX;
     if (limit == 0 || limit >= wanted) {
-        if (is_stated && slots != cluster->slots) {
-            scenario_warning(loader, stated->place,
-                             SLOTS_KEY " has no effect here; cluster.slots is %" PRIu32,
-                             cluster->slots);
-        }
         return;
     }
     struct scenario_place place = scenario_node_find(config, SCENARIO_SLOT_LIMIT_KEY)->place;
     if (is_stated && slots > limit) {
-        scenario_error(loader, place,
-                       "Flink can start no TaskManager, because this limit is below " SLOTS_KEY
-                       " (%" PRId64 "); raise it",
-                       slots);
+        scenario_error(
+            loader, place,
+            "Flink can start no TaskManager, because this limit is below " SCENARIO_SLOTS_KEY
+            " (%" PRId64 "); raise it",
+            slots);
         return;
     }
     loader->draft.workers_before_limit = cluster->workers;
@@ -129,7 +127,7 @@ void scenario_limit_slots(struct scenario_loader *loader)
     cluster->workers = limit / cluster->slots;
     cluster->workers = cluster->workers < MODEL_WORKERS_MAX ? cluster->workers : MODEL_WORKERS_MAX;
     if (is_stated) {
-        scenario_record(loader, "config." SLOTS_KEY,
+        scenario_record(loader, "config." SCENARIO_SLOTS_KEY,
                         scenario_print(&loader->memory, "%" PRId64, slots), stated);
     }
     scenario_warning(loader, place,

@@ -402,7 +402,10 @@ void scenario_flink_bind_remote_tier(struct scenario_loader *loader,
     if (word_bind(loader, row, node) != NULL && mode != NULL &&
         scenario_choice_index("ALL_EXCHANGES_HYBRID_FULL|ALL_EXCHANGES_HYBRID_SELECTIVE",
                               mode->text, true) >= 0) {
-        no_recovery(loader, node, "no external shuffle tier is known to support recovery");
+        loader->draft.config.has_remote_shuffle = loader->draft.config.has_shuffle_tier = true;
+        if (loader->draft.config.profile == RECOUP_PROFILE_HARDENED) {
+            no_recovery(loader, node, "no external shuffle tier supports recovery");
+        }
     }
 }
 

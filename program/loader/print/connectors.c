@@ -19,6 +19,8 @@ static const char *const commits[] = {[SCENARIO_COMMIT_NONE] = NULL,
                                       [SCENARIO_COMMIT_SAFE] = "safe",
                                       [SCENARIO_COMMIT_BY_JOB_ID] = "safe",
                                       [SCENARIO_COMMIT_BY_SUBMISSION] = "safe",
+                                      [SCENARIO_COMMIT_REPLACES] = "no duplicates",
+                                      [SCENARIO_COMMIT_COLLECTS] = "duplicates rows",
                                       [SCENARIO_COMMIT_APPENDS] = "duplicates rows",
                                       [SCENARIO_COMMIT_DIRECT] = "duplicates rows",
                                       [SCENARIO_COMMIT_DUPLICATES] = "duplicates rows"};

@@ -351,6 +351,7 @@ static void markdown_body(struct scenario_loader *loader, FILE *out)
     markdown_config(loader, out);
     markdown_policies(loader, out);
     scenario_connectors_print_markdown(out);
+    scenario_facts_print_markdown(out);
     fputs("\n## Presets and storage types\n\n"
           "`recoup list presets` and `recoup list storage` show their values and sources. "
           "[Metrics](metrics.md) lists the names for `expect`.\n",

@@ -21,6 +21,8 @@ void scenario_print_reference(FILE *out, const char *path);
 void scenario_print_markdown_text(FILE *out, const char *text);  // '|' escaped
 // Prints the section of the manual with the table of connectors.
 void scenario_connectors_print_markdown(FILE *out);
+// Prints the section of the manual with the facts that a scenario and another file can both state.
+void scenario_facts_print_markdown(FILE *out);
 // "integer from 1 to 1024", "one of hdfs, s3"
 const char *scenario_row_value_text(struct scenario_loader *loader,
                                     const struct scenario_option *row);

@@ -278,7 +278,8 @@ static void run(const struct scenario *scenario, bool lanes, struct util_text *o
                                .invariants_on = true,
                                .version = RECOUP_VERSION};
 
-        if (scenario_evaluate(scenario, &result, faultless_ns, &verdict) != SCENARIO_OK ||
+        if (scenario_evaluate(scenario, &result, faultless_ns, hazard_accepted_causes(scenario),
+                              &verdict) != SCENARIO_OK ||
             run_evaluate_spared(&run, NULL, ARENA_BYTES, &verdict) != 0) {
             util_out_of_memory();
         }
@@ -324,7 +325,8 @@ char *recoup_play(const char *path, const char *sets, int lanes)
 {
     const char *list[SETS_MAX];
     char *copy = util_strdup(sets);
-    struct scenario_overrides overrides = {.sets = list, .n_sets = split(copy, list)};
+    struct scenario_overrides overrides = {
+        .sets = list, .n_sets = split(copy, list), .is_merged = true};
     struct scenario scenario;
     struct util_text out;
     char *text = NULL;

@@ -49,11 +49,13 @@ static void store_files(struct sweep_findings *all, const struct grid *grid, con
     DATABASE_QUERY(grid->queries,
                    "INSERT OR REPLACE INTO sweep_advice VALUES(?, ?, 'findings',"
                    " json_object('damage', ?, 'risks', ?, 'obstacle', ?, 'gap', ?,"
-                   " 'accepted', ?, 'assumed_heap_bytes', ?, 'assumed_splits', ?))",
+                   " 'accepted', ?, 'assumed_heap_bytes', ?, 'assumed_splits', ?,"
+                   " 'leftover_doubt', ?))",
                    grid->key, label, util_text_string(&findings->damage),
                    util_text_string(&findings->risks), util_text_string(&findings->obstacle),
                    util_text_string(&findings->gap), util_text_string(&accepted),
-                   findings->assumed_heap_bytes, util_text_string(&all->assumed_splits));
+                   findings->assumed_heap_bytes, util_text_string(&all->assumed_splits),
+                   util_text_string(&findings->leftover_doubt));
     util_text_release(&accepted);
 }
 
@@ -84,7 +86,7 @@ static bool read_files(struct sweep_findings *all, const struct grid *grid, cons
         "SELECT json_extract(content, '$.damage'), json_extract(content, '$.risks'),"
         " json_extract(content, '$.obstacle'), json_extract(content, '$.gap'),"
         " json_extract(content, '$.accepted'), json_extract(content, '$.assumed_heap_bytes'),"
-        " json_extract(content, '$.assumed_splits')"
+        " json_extract(content, '$.assumed_splits'), json_extract(content, '$.leftover_doubt')"
         " FROM sweep_advice WHERE sweep_key = ? AND condition_label = ? AND kind = 'findings'"
         " AND json_valid(content)",
         grid->key, label);
@@ -98,6 +100,7 @@ static bool read_files(struct sweep_findings *all, const struct grid *grid, cons
         findings->accepted_causes = causes_named(database_column_text(s.statement, 4));
         findings->assumed_heap_bytes = (uint64_t)sqlite3_column_int64(s.statement, 5);
         sweep_add_stored_lines(&all->assumed_splits, database_column_text(s.statement, 6));
+        sweep_add_stored_lines(&findings->leftover_doubt, database_column_text(s.statement, 7));
     }
     database_statement_release(&s);
     return is_found;

@@ -60,7 +60,7 @@ ROOMS = {
     'loader/flink': {'loader'},
     'loader/traces': {'loader'},
     'loader/sweep': {'loader'},
-    'loader/print': {'loader', 'loader/sweep'},
+    'loader/print': {'loader', 'loader/flink', 'loader/sweep'},
     'import/rest': {'import'},
     'hazards/entries': {'hazards'},
     'experiment/pool': set(),

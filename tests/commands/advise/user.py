@@ -41,7 +41,7 @@ class User:
         return done
 
     def json(self, *arguments):
-        return json.loads(self.run(*arguments, '--format', 'json', codes=(0, 1)).stdout)
+        return json.loads(self.run(*arguments, '--format', 'json', codes=(0, 1, 4)).stdout)
 
     def sql(self, database, query):
         with contextlib.closing(sqlite3.connect(self.folder / database)) as connection, connection:

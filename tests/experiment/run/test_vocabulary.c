@@ -191,7 +191,7 @@ static void percentages_are_those_of_the_run_screen(void **state)
     struct scenario_verdict verdict;
     (void)state;
     assert_loads(&scenario, "expect: {delay: {at-most: 25%}, lost: {between: [10%, 20%]}}", NULL);
-    assert_int_equal(scenario_evaluate(&scenario, &result, 1000, &verdict), 0);
+    assert_int_equal(scenario_evaluate(&scenario, &result, 1000, 0, &verdict), 0);
     const struct scenario_outcome *delay = &verdict.outcomes[verdict.n_outcomes - 2];
     const struct scenario_outcome *lost = delay + 1;
     assert_false(delay->ok);

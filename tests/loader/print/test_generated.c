@@ -104,7 +104,7 @@ static void ListsNameTheirThings(void **state)
                    "flink-2.2: as 1.20, but recovery disables adaptive joins, and hybrid "
                    "shuffle recovers nothing\n"
                    "  new: high-availability.zookeeper.client.max-retry-wait\n");
-    check_contains(connectors_text, "datagen               resumes (read)");
+    check_contains(connectors_text, "datagen                    resumes (read)");
     check_contains(faults_text, "fail: EIO");
     check_contains(metrics_text, "lost-work.not-recorded");
     check_contains(scenario_options_print_text, "recoup.recovery.log-resets");
