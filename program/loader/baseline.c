@@ -10,7 +10,7 @@
 //     1-5   keep `scenario-file`, `not-simulated` and `own-outcome` in comments, if at all
 //     1-6   have no means in their reasons
 //     3-7   record whether `expect` was missed, as `expectations-met` or `accepted-misses`
-//     1-8   lack `passed-as`
+//     1-8   lack `passed-as` and `file-values`
 #include "loader/baseline.h"
 
 #include <stdlib.h>
@@ -23,6 +23,7 @@
 #define VERSION_CRASHES 3u
 #define VERSION_SIX_TYPES 4u
 #define VERSION_COMMENTS 5u // the last one with data in comments
+#define VERSION_FILE_VALUES 9u // the first one with that key
 
 struct reader {
     struct scenario_loader *loader;
@@ -503,20 +504,24 @@ static void read_tolerances(struct reader *r, const struct scenario_node *map, u
     }
 }
 
-static void read_settings(struct reader *r, const struct scenario_node *map)
+// Returns the entries of `map`, which may be NULL, and counts them in `n`.
+static const struct scenario_baseline_setting *
+read_settings(struct reader *r, const struct scenario_node *map, uint32_t *n)
 {
+    if (map == NULL) {
+        return NULL;
+    }
     if (map->kind != SCENARIO_NODE_MAP) {
-        scenario_error(r->loader, map->place, "settings must be a map, found %s",
+        scenario_error(r->loader, map->place, "%s must be a map, found %s", map->key,
                        scenario_node_kind_text(map));
-        return;
+        return NULL;
     }
     struct scenario_baseline_setting *settings =
         scenario_allocate_array(&r->loader->memory, map->count + 1, sizeof(*settings));
-    r->baseline->settings = settings;
     for (const struct scenario_node *node = map->first; node != NULL; node = node->next) {
-        settings[r->baseline->n_settings++] =
-            (struct scenario_baseline_setting){node->key, scalar(r, map, node->key)};
+        settings[(*n)++] = (struct scenario_baseline_setting){node->key, scalar(r, map, node->key)};
     }
+    return settings;
 }
 
 static int64_t read_outcome(struct reader *r, const struct scenario_node *node)
@@ -635,7 +640,8 @@ static void read_statistics(struct reader *r, const struct scenario_node *root)
     }
     read_tolerances(r, scenario_node_find(root, "tolerances"),
                     has_only_crashes ? SCENARIO_MEASURE_DURATION : SCENARIO_TOLERANCE_COUNT);
-    read_settings(r, scenario_node_find(root, "settings"));
+    baseline->settings =
+        read_settings(r, scenario_node_find(root, "settings"), &baseline->n_settings);
     if (has_only_crashes) {
         baseline->pause_ns = SCENARIO_ASSUMED_PAUSE_NS;
         read_crashes(r, root, "crashes", SCENARIO_FAILURE_KILLED);
@@ -697,7 +703,7 @@ static void read_comments(struct reader *r)
 
 enum { SINGLE = 1, STATISTICAL = 2, BOTH = 3 };
 
-// A file must have exactly the keys of its kind and version. Only the digest is optional.
+// A file must have exactly the keys of its kind and version. Two keys are optional.
 static bool check_root(struct reader *r, const struct scenario_node *root, unsigned kind)
 {
     static const struct {
@@ -725,7 +731,7 @@ static bool check_root(struct reader *r, const struct scenario_node *root, unsig
                 {"accepted-misses", STATISTICAL, 6, 7},
                 {"wrong-output-causes", STATISTICAL, 6, 0},
                 {"passed-as", BOTH, 9, 0}};
-    const char *keys[sizeof(rows) / sizeof(rows[0]) + 1];
+    const char *keys[sizeof(rows) / sizeof(rows[0]) + 2];
     uint32_t version = r->version;
     uint32_t n = 0;
     for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
@@ -735,7 +741,8 @@ static bool check_root(struct reader *r, const struct scenario_node *root, unsig
         }
     }
     keys[n] = "source-digest";
-    return check_keys(r, root, "a baseline", keys, n + 1, n);
+    keys[n + 1] = "file-values";
+    return check_keys(r, root, "a baseline", keys, n + (version >= VERSION_FILE_VALUES ? 2 : 1), n);
 }
 
 static void read_baseline(struct reader *r, const struct scenario_node *root)
@@ -772,6 +779,9 @@ static void read_baseline(struct reader *r, const struct scenario_node *root)
         baseline->unsimulated = read_list(r, root, "not-simulated");
         baseline->lists_unsimulated = true;
     }
+    baseline->lists_file_values = r->version >= VERSION_FILE_VALUES;
+    baseline->file_values =
+        read_settings(r, scenario_node_find(root, "file-values"), &baseline->n_file_values);
     digest(r, root, "scenario", baseline->scenario);
     read_reasons(r, root);
     if (is_statistical) {

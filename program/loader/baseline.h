@@ -13,6 +13,7 @@
 //     passed-as: 32 hex digits             # the job's identity; '' unless it passed its check
 //     scenario-file: ../ci/trim.yaml       # relative to this folder; '' if it is no file
 //     not-simulated: ['taskmanager.memory.process.size = 8g']
+//     file-values: {cluster.slots: '2'}    # `shown` of struct scenario_tried_value; optional
 //     recoup: 0.1.0                        # that made the runs
 //     model: 1                             # the version of the model in it (models/version.h)
 //     source-digest: '16 hex digits'       # of that program; optional
@@ -151,6 +152,9 @@ struct scenario_baseline {
     const char *scenario_file;                 // "" if it is unknown
     struct scenario_baseline_list unsimulated; // "KEY = VALUE"
     bool lists_unsimulated;                    // otherwise that list is unknown
+    const struct scenario_baseline_setting *file_values;
+    uint32_t n_file_values;
+    bool lists_file_values; // otherwise they are unknown
     const char *name;
     char scenario[SCENARIO_BASELINE_DIGEST];
     const char *passed_as; // the identity of the job; "" unless it is known to have passed

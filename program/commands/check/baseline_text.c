@@ -219,6 +219,22 @@ static void put_unsimulated(struct util_text *text, const struct check_arguments
     }
 }
 
+static void put_file_values(struct util_text *text, const struct check_baseline_new *baseline)
+{
+    const char *key = "file-values:\n";
+
+    for (uint32_t i = 0; i < baseline->n_tried_values; i++) {
+        const struct scenario_tried_value *value = &baseline->tried_values[i];
+
+        if (value->shown[0] != '\0') {
+            util_text_format(text, "%s  %s: ", key, value->key);
+            put_quoted(text, value->shown);
+            util_text_char(text, '\n');
+            key = "";
+        }
+    }
+}
+
 // The reasons come first, so that the diff of a review begins with the new means.
 static void put_header(struct util_text *text, const struct check_baseline_new *baseline,
                        const char *name, const char *digest,
@@ -234,6 +250,7 @@ static void put_header(struct util_text *text, const struct check_baseline_new *
     put_quoted(text, baseline->scenario_file != NULL ? baseline->scenario_file : "");
     util_text_char(text, '\n');
     put_unsimulated(text, &baseline->unsimulated);
+    put_file_values(text, baseline);
     util_text_add(text, "recoup: ");
     put_quoted(text, reason->recoup);
     util_text_format(text, "\nmodel: %d\nsource-digest: '%s'\n", MODEL_VERSION,

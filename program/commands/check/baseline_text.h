@@ -24,6 +24,8 @@ struct check_baseline_new {
     const char *passed_as;               // as in struct scenario_baseline; may be NULL
     const char *scenario_file;           // relative to the baseline's folder; may be NULL
     struct check_arguments unsimulated;  // borrowed
+    const struct scenario_tried_value *tried_values;
+    uint32_t n_tried_values;
 };
 
 // The file's text. Metrics without a policy get the direction of the metric's definition and a

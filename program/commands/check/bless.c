@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 
 #include "commands/check/baseline_text.h"
+#include "commands/check/file_values.h"
 #include "commands/check/judged.h"
 #include "commands/check/notes.h"
 #include "commands/check/owner.h"
@@ -175,7 +176,12 @@ static void compare_notes(struct blessing *b)
     }
     check_unsimulated_text(&b->unsimulated, "", b->text);
     b->changed = b->changed || b->unsimulated.n_changes > 0;
-    if (!b->changed && strcmp(b->item->baseline.passed_as, b->identity) != 0) {
+    if (b->item->has_baseline &&
+        check_file_values_text(&b->item->scenario, &b->item->baseline, b->text)) {
+        b->changed = true;
+    }
+    if (!b->changed && (strcmp(b->item->baseline.passed_as, b->identity) != 0 ||
+                        !check_file_values_match(&b->item->scenario, &b->item->baseline))) {
         util_text_add(b->text, "records the present files of the job; its results are the same\n");
         b->changed = true;
     }
@@ -236,6 +242,8 @@ static enum check_bless_status write_baseline(struct blessing *b, const struct c
         .trails = b->trails,
         .n_trails = b->n_trails,
         .unsimulated = b->unsimulated.after,
+        .tried_values = b->item->scenario.tried_values,
+        .n_tried_values = b->item->scenario.n_tried_values,
     };
     struct util_text file = {0};
     struct util_text head;

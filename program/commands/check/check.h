@@ -42,6 +42,7 @@ struct check_report {
     bool has_untested_bound;     // or fault, or outcome
     bool is_unclear;             // the runs can neither show nor rule out a regression
     bool needs_update;           // the baseline lacks data, or a rule that the scenario has
+    bool has_hidden_change;      // of a value of the files for which the scenario has its own
     struct util_text details;    // lines: what is wrong, or worth knowing
     struct util_text json;       // one object
     // Of a statistical baseline: the tables, and the bytes of `details` that show them as text.

@@ -7,6 +7,7 @@
 
 #include "commands/check/check.h"
 #include "commands/check/extension.h"
+#include "commands/check/file_values.h"
 #include "commands/check/judged.h"
 #include "commands/check/notes.h"
 #include "commands/check/owner.h"
@@ -338,6 +339,22 @@ static bool check_unsimulated(const struct check *check, struct check_item *item
     return is_in_doubt;
 }
 
+static void check_file_values(const struct check *check, struct check_item *item,
+                              struct util_json *json)
+{
+    struct check_report *report = &item->report;
+
+    report->has_hidden_change =
+        check_file_values_text(&item->scenario, &item->baseline, &report->details);
+    if (report->has_hidden_change && report->code == CHECK_CODE_DONE) {
+        util_text_add(&report->details, "to follow the files, remove that key from the "
+                                        "scenario, or give it the new value\n");
+        tell_bless(check, item, "to keep the scenario's value: ", 0);
+    }
+    util_json_key(json, "hidden_changes");
+    check_file_values_json(&item->scenario, &item->baseline, json);
+}
+
 static void tell_owner(const struct check *check, struct check_item *item)
 {
     if (item->other_owner != NULL) {
@@ -370,6 +387,8 @@ static enum util_verdict judge_doubts(const struct check *check, struct check_it
         tell_bless(check, item, "record one: ", 0);
     } else if (report->has_untested_bound) {
         put_first(report, "the runs do not test all that the scenario states");
+    } else if (report->has_hidden_change) {
+        put_first(report, "a value of the Flink files has changed, but the scenario has another");
     } else if (has_unmodelled_change) {
         put_first(report, "no run shows the effect of an option that affects recovery");
     } else if (report->needs_update) {
@@ -386,6 +405,10 @@ static void end_report(const struct check *check, struct check_item *item, struc
         [UTIL_PASS] = "passed", [UTIL_CANNOT_TELL] = "cannot-tell", [UTIL_FAIL] = "failed"};
     struct check_report *report = &item->report;
     bool is_compared = item->loaded && item->has_baseline;
+
+    if (is_compared) {
+        check_file_values(check, item, json);
+    }
     bool has_unmodelled_change = is_compared && check_unsimulated(check, item, json);
     bool fails = report->code != CHECK_CODE_DONE && report->code != CHECK_CODE_INCOMPLETE;
 

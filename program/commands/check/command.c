@@ -397,9 +397,10 @@ const struct cli_command cli_check = {
         "damages the output. A baseline of single seeds fails if a metric exceeds its tolerance, "
         "or if the run changed although the scenario and the model did not.\n\n"
         "The exit code is 4 if check cannot tell: a rise may be chance, an expectation was not "
-        "tested, an option that is not modelled has changed, a baseline has lost its scenario or "
-        "belongs to another, or a scenario has neither a baseline nor `expect`. --extend makes "
-        "more runs, and changes no baseline.\n\n",
+        "tested, an option that is not modelled has changed, the Flink files have changed a value "
+        "that the scenario also sets, a baseline has lost its scenario or belongs to another, "
+        "or a scenario has neither a baseline nor `expect`. --extend makes more runs, and changes "
+        "no baseline.\n\n",
     .options = check_options,
     .n_options = sizeof(check_options) / sizeof(check_options[0]),
     .words_min = 1,

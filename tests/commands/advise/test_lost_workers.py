@@ -183,7 +183,7 @@ class Nodes(Workers):
                       self.user.run('check', 'chain.yaml', codes=(1,)).stdout)
         later_keys = 'passed-as|scenario-file|not-simulated|wrong-output-causes'
         old = re.sub(rf'(?m)^({later_keys}): .*\n', '', text[:text.index('  worker-node-lost:')])
-        old = re.sub(r', bad-runs: .*model: \d+', '', old)
+        old = re.sub(r', bad-runs: .*model: \d+|file-values:\n(  .*\n)*', '', old)
         path.write_text(old.replace('version: 9', 'version: 4')
                         .replace('own-outcome: finished', 'expectations-met: true'))
         self.user.run('check', 'chain.yaml', codes=(4,))

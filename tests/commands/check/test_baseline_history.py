@@ -86,7 +86,8 @@ class History(workspace.Workspace):
 
     def test_an_old_baseline_starts_its_history_at_the_next_bless(self):
         self.bless(100, 'First.')
-        old = re.sub(r', bad-runs: .*model: \d+|passed-as: .*\n', '', self.baseline.read_text())
+        old = re.sub(r', bad-runs: .*model: \d+|(passed-as|file-values):.*\n(  .*\n)*', '',
+                     self.baseline.read_text())
         self.baseline.write_text(old.replace('version: 9', 'version: 6\naccepted-misses: []'))
         self.assertIn('the next bless starts their history',
                       self.recoup('check', 'job.yaml', '--strict'))

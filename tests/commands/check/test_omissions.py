@@ -269,8 +269,8 @@ class NotSimulated(Case):
     def test_a_baseline_without_the_list_says_so(self):
         self.configure({'slot.request.timeout': '1 s'})
         self.bless('job.yaml', '--seed', '1')
-        text = re.sub('(?m)^(passed-as|scenario-file|not-simulated):.*\\n(  - .*\\n)*', '',
-                      self.baseline.read_text())
+        text = re.sub('(?m)^(passed-as|scenario-file|not-simulated|file-values):.*\\n(  .*\\n)*',
+                      '', self.baseline.read_text())
         text = re.sub(r', bad-runs: .*model: \d+', '', text)
         self.baseline.write_text(text.replace('version: 9', 'version: 2'))
         self.assertIsNone(self.json('check', 'job.yaml', code=4)['scenarios'][0]['not_simulated'])
