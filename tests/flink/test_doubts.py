@@ -113,11 +113,27 @@ class Doubts(DraftCase):
     def test_sink_v2_needs_the_version_of_iceberg(self):
         draft = self.iceberg(V2)
         self.assert_doubt(draft, "ADD JAR")
-        self.assertIn("ADD JAR", self.screen(draft, "--why=first", name="bless"))  # BLESS
+        self.assertIn("ADD JAR", self.screen(draft, "--why=first", name="bless"))
         self.assertNotIn("check pass", self.screen(draft, "--no-tune", name="advise"))
         self.assertEqual(self.code(draft, "--set=job.stages.commit.sink=iceberg"), 0)
         self.assertEqual(self.code(self.iceberg(V2 + jar("1.9.2"))), 0)
         self.assertEqual(self.code(self.iceberg(V2 + jar("1.7.1"))), 1)
+
+    def test_no_command_stores_a_pass_for_a_doubt(self):
+        draft = self.iceberg(V2)
+        for kind in "--runs=10", "--seed=1":
+            self.assertEqual(self.code(draft, "--why=first", kind, name="bless"), 4)
+        self.assertFalse((self.user.folder / "baselines").exists())
+        sweep = ("--vary=min-pause=20s", "--runs=10", "--db=job.db")
+        self.assertEqual(self.code(draft, *sweep, name="sweep"), 4)
+        for has_advice in False, True:
+            if has_advice:
+                self.assertIn("check cannot tell", self.screen(draft, *sweep, name="advise"))
+            result = self.user.json("recommend", "job.db")["result"]
+            self.assertEqual(result["verdict"], "cannot-tell")
+            self.assertIn("ADD JAR", result["doubts"][0])
+            screen = self.user.run("recommend", "job.db", "--verbose").stdout
+            self.assertNotRegex(screen, r"(check|options|configuration)\s+pass")
 
     def test_a_fixed_cluster_id_needs_a_comment(self):
         draft = self.iceberg(V2 + jar("1.9.2"))

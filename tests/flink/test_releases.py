@@ -88,7 +88,7 @@ class Iceberg(ReleaseCase):
         self.given('1.20')
         self.assertEqual(self.ending(*FILES), 'finished')
         self.user.write('job.yaml', LOAD + 'config-file: [app.yaml, job.sql]\n')
-        for command in ['run'], ['lint']:  # BLESS: add ['bless', '--why=first']
+        for command in ['run'], ['lint'], ['bless', '--why=first']:
             text = self.screen(*command, 'job.yaml', codes=(4,))
             self.assertIn('flink-release', text, command)
 

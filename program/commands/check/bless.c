@@ -49,6 +49,18 @@ static void note_verdict(struct blessing *b, const struct check_judged *judged)
     }
 }
 
+// A baseline would record as usual what may turn out to be a loss of rows.
+static bool refuse_doubt(struct blessing *b, const struct check_judged *judged)
+{
+    if (!run_judgement_has(&judged->judgement, RUN_ENTRY_ROW_DOUBT)) {
+        return false;
+    }
+    run_judgement_lines(&judged->judgement, RUN_DOUBT, "", b->text);
+    util_text_add(b->text, "a job whose rows are in doubt cannot be accepted; state the missing "
+                           "fact, and bless it again\n");
+    return true;
+}
+
 // The runs. False: one has no result, or does not do what the scenario expects.
 static bool run_all(struct blessing *b, const uint64_t *seeds, uint32_t n,
                     enum check_bless_status *status)
@@ -70,9 +82,13 @@ static bool run_all(struct blessing *b, const uint64_t *seeds, uint32_t n,
             check_judged_warnings(&judged, &details);
         }
         note_verdict(b, &judged);
+        const bool is_in_doubt = code == CHECK_CODE_DONE && refuse_doubt(b, &judged);
+
         check_judged_release(&judged);
-        ok = code == CHECK_CODE_DONE;
-        if (!ok) {
+        ok = code == CHECK_CODE_DONE && !is_in_doubt;
+        if (is_in_doubt) {
+            *status = CHECK_BLESS_IN_DOUBT;
+        } else if (!ok) {
             util_text_format(b->text, "seed %" PRIu64 ": %s", seeds[i], util_text_string(&details));
             *status = trail->metrics != NULL ? CHECK_BLESS_REFUSED : CHECK_BLESS_FAILED;
             (void)refuse(b, code == CHECK_CODE_BUG
@@ -398,6 +414,9 @@ static enum check_bless_status accept_sample(struct blessing *b, struct check_sa
         judged->code == CHECK_CODE_BUG) {
         check_judged_failures(judged, b->text);
         return CHECK_BLESS_REFUSED;
+    }
+    if (refuse_doubt(b, judged)) {
+        return CHECK_BLESS_IN_DOUBT;
     }
     note_verdict(b, judged);
     sample->own_outcome = judged->outcome;

@@ -11,6 +11,7 @@ enum check_bless_status {
     CHECK_BLESS_UNCHANGED, // the baseline says so already; nothing is written
     CHECK_BLESS_WRITTEN,
     CHECK_BLESS_REFUSED, // it fails its expectations, or changed more than allowed
+    CHECK_BLESS_IN_DOUBT, // the job may damage its rows, so nothing is written
     CHECK_BLESS_FAILED,  // the run or the file failed
     CHECK_BLESS_INTERRUPTED
 };

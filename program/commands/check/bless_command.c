@@ -134,7 +134,8 @@ static int prepare(struct bless_command *c, const struct cli_program *program)
 
 static int bless_item(struct bless_command *c, struct check_item *item)
 {
-    static const char *const words[] = {"unchanged", "accepted", "REFUSED", "FAILED", "stopped"};
+    static const char *const words[] = {"unchanged", "accepted", "REFUSED",
+                                        "REFUSED",   "FAILED",   "stopped"};
     enum check_bless_status status = CHECK_BLESS_REFUSED;
     struct util_text text = {0};
     struct util_text line = {0};
@@ -191,6 +192,7 @@ static int bless_all(struct bless_command *c)
     }
     struct cli_screen total;
     uint32_t refused = c->counts[CHECK_BLESS_REFUSED];
+    uint32_t in_doubt = c->counts[CHECK_BLESS_IN_DOUBT];
     uint32_t failed = c->counts[CHECK_BLESS_FAILED];
 
     cli_screen_open(&total, NULL);
@@ -198,7 +200,7 @@ static int bless_all(struct bless_command *c)
     util_text_format(&total.text, "%" PRIu32 " %s, %" PRIu32 " unchanged, %" PRIu32 " rejected",
                      c->counts[CHECK_BLESS_WRITTEN],
                      c->bless.dry_run ? "would be accepted" : "accepted",
-                     c->counts[CHECK_BLESS_UNCHANGED], refused);
+                     c->counts[CHECK_BLESS_UNCHANGED], refused + in_doubt);
     if (failed > 0) {
         util_text_format(&total.text, ", %" PRIu32 " failed", failed);
     }
@@ -209,6 +211,9 @@ static int bless_all(struct bless_command *c)
     code = cli_worse(code, cli_screen_print(&total));
     if (refused > 0) {
         code = cli_worse(code, CLI_FAILED);
+    }
+    if (in_doubt > 0) {
+        code = cli_worse(code, CLI_INCOMPLETE);
     }
     return failed > 0 ? cli_worse(code, CLI_OUTSIDE) : code;
 }
@@ -246,7 +251,8 @@ const struct cli_command cli_bless = {
         "number of runs and --longest-pause.\n\n"
         "With --seed, the baseline records single runs exactly, and they must meet their "
         "expectations. Wrong output is always rejected, with exit code 1, unless a file accepts "
-        "it.\n\n"
+        "it. So is a job that may damage its rows, with exit code 4, until its files state the "
+        "fact that decides it.\n\n"
         "Changes are shown first. Reasons, tolerances and leading comments are kept. A baseline "
         "that belongs to another scenario file of the same 'name' is not replaced.\n\n",
     .options = bless_options,

@@ -59,6 +59,7 @@ enum run_effect run_entry_effect(enum run_entry_kind kind)
         return RUN_REASON;
     case RUN_ENTRY_INCOMPLETE:
     case RUN_ENTRY_OBSTACLE:
+    case RUN_ENTRY_ROW_DOUBT:
     case RUN_ENTRY_UNTESTED_FAULT:
     case RUN_ENTRY_UNTESTED_BOUND:
     case RUN_ENTRY_UNTESTED_OUTCOME:

@@ -25,6 +25,7 @@ enum run_entry_kind {
     // Doubts.
     RUN_ENTRY_INCOMPLETE,       // runs are missing, or stopped at the event limit
     RUN_ENTRY_OBSTACLE,         // see struct run_findings
+    RUN_ENTRY_ROW_DOUBT,        // rows may be damaged, and one missing fact decides it
     RUN_ENTRY_UNTESTED_FAULT,   // it stayed away
     RUN_ENTRY_UNTESTED_BOUND,   // of `expect`
     RUN_ENTRY_UNTESTED_OUTCOME, // likewise

@@ -38,7 +38,7 @@ static void find_damage(const struct hazard_context *context, struct run_finding
             continue;
         }
         if (hazard_finding_is_in_doubt(&finding)) {
-            util_text_format(&findings->obstacle, "%s (%s)\n", finding.row_doubt, hazard->name);
+            util_text_format(&findings->row_doubts, "%s (%s)\n", finding.row_doubt, hazard->name);
         } else if (!hazard_finding_is_open(&finding) || finding.damage == HAZARD_DAMAGE_NONE) {
             continue;
         } else if (!is_left_to_runs(context, hazard)) {
@@ -106,6 +106,7 @@ void run_findings_release(struct run_findings *findings)
     util_text_release(&findings->damage);
     util_text_release(&findings->risks);
     util_text_release(&findings->obstacle);
+    util_text_release(&findings->row_doubts);
     util_text_release(&findings->gap);
     util_text_release(&findings->leftover_doubt);
 }

@@ -10,9 +10,10 @@
 struct run_findings {             // the texts are lines, and may be empty
     struct util_text damage;      // errors that make the output wrong, and that no file accepts
     struct util_text risks;       // warnings of the same kind
-    struct util_text obstacle;    // why no run is a test: the cluster, history or rows are in doubt
+    struct util_text obstacle;    // why no run is a test: the cluster or the history is in doubt
+    struct util_text row_doubts;  // possible damage to rows that one missing fact decides
     struct util_text gap;         // why the runs may not show wrong output
-    struct util_text leftover_doubt; // an obstacle if a job leaves rows for want of a JobManager
+    struct util_text leftover_doubt; // one more if a job leaves rows for want of a JobManager
     uint64_t accepted_causes;        // as hazard_accepted_causes returns them
     uint64_t assumed_heap_bytes;  // Flink's default, if the scenario states no heap; otherwise 0
 };

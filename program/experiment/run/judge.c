@@ -285,6 +285,7 @@ static void judge_findings(const struct scenario *scenario, const struct run_fin
 {
     run_judgement_note_lines(j, RUN_ENTRY_WRONG_OUTPUT, "", &findings->damage);
     run_judgement_note_lines(j, RUN_ENTRY_OBSTACLE, "", &findings->obstacle);
+    run_judgement_note_lines(j, RUN_ENTRY_ROW_DOUBT, "", &findings->row_doubts);
     run_judgement_note_lines(j, RUN_ENTRY_RISK, "", &findings->risks);
     if (expects_right_output(scenario)) {
         run_judgement_note_lines(j, RUN_ENTRY_UNTESTED_OUTCOME, OUTCOME_UNTESTED, &findings->gap);
@@ -300,7 +301,7 @@ void run_judge(const struct scenario *scenario, const struct run_findings *findi
     for (const struct run_tally *tally = tallies; tally < tallies + n; tally++) {
         doubt_completeness(tally, judgement);
         if (tally->left_by_master > 0) {
-            run_judgement_note_lines(judgement, RUN_ENTRY_OBSTACLE, "", &findings->leftover_doubt);
+            run_judgement_note_lines(judgement, RUN_ENTRY_ROW_DOUBT, "", &findings->leftover_doubt);
         }
         if (tally->tests_expect) {
             judge_expect(scenario, findings, tally, judgement);

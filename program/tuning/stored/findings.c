@@ -50,12 +50,13 @@ static void store_files(struct sweep_findings *all, const struct grid *grid, con
                    "INSERT OR REPLACE INTO sweep_advice VALUES(?, ?, 'findings',"
                    " json_object('damage', ?, 'risks', ?, 'obstacle', ?, 'gap', ?,"
                    " 'accepted', ?, 'assumed_heap_bytes', ?, 'assumed_splits', ?,"
-                   " 'leftover_doubt', ?))",
+                   " 'leftover_doubt', ?, 'row_doubts', ?))",
                    grid->key, label, util_text_string(&findings->damage),
                    util_text_string(&findings->risks), util_text_string(&findings->obstacle),
                    util_text_string(&findings->gap), util_text_string(&accepted),
                    findings->assumed_heap_bytes, util_text_string(&all->assumed_splits),
-                   util_text_string(&findings->leftover_doubt));
+                   util_text_string(&findings->leftover_doubt),
+                   util_text_string(&findings->row_doubts));
     util_text_release(&accepted);
 }
 
@@ -86,7 +87,8 @@ static bool read_files(struct sweep_findings *all, const struct grid *grid, cons
         "SELECT json_extract(content, '$.damage'), json_extract(content, '$.risks'),"
         " json_extract(content, '$.obstacle'), json_extract(content, '$.gap'),"
         " json_extract(content, '$.accepted'), json_extract(content, '$.assumed_heap_bytes'),"
-        " json_extract(content, '$.assumed_splits'), json_extract(content, '$.leftover_doubt')"
+        " json_extract(content, '$.assumed_splits'), json_extract(content, '$.leftover_doubt'),"
+        " json_extract(content, '$.row_doubts')"
         " FROM sweep_advice WHERE sweep_key = ? AND condition_label = ? AND kind = 'findings'"
         " AND json_valid(content)",
         grid->key, label);
@@ -101,6 +103,7 @@ static bool read_files(struct sweep_findings *all, const struct grid *grid, cons
         findings->assumed_heap_bytes = (uint64_t)sqlite3_column_int64(s.statement, 5);
         sweep_add_stored_lines(&all->assumed_splits, database_column_text(s.statement, 6));
         sweep_add_stored_lines(&findings->leftover_doubt, database_column_text(s.statement, 7));
+        sweep_add_stored_lines(&findings->row_doubts, database_column_text(s.statement, 8));
     }
     database_statement_release(&s);
     return is_found;

@@ -23,8 +23,9 @@ static void describe_danger(const struct selection *selection, const struct grid
     }
     if (sweep_findings_read(&findings, selection->grid, written->stored_label)) {
         struct run_findings *found = &findings.of_files;
-        const char *lines =
-            util_text_string(found->obstacle.size > 0 ? &found->obstacle : &found->damage);
+        const char *lines = util_text_string(found->obstacle.size > 0 ? &found->obstacle
+                                             : found->damage.size > 0 ? &found->damage
+                                                                      : &found->row_doubts);
 
         if (lines[0] != '\0') {
             util_text_add(text, " Without the fixes, ");
