@@ -106,8 +106,8 @@ class OneJob(Case):
 
     def test_new_damage_that_is_not_simulated_needs_a_bless(self):
         self.bless(ADVISED, runs=2)
-        self.write('job.yaml', JOB.replace('{from: scan}]', '{from: scan}], sink: hudi'))
-        self.assertIn('hudi', self.check(ADVISED, (4,))['details'])
+        self.write('job.yaml', JOB.replace('{from: scan}]', '{from: scan}], sink: delta'))
+        self.assertIn('delta', self.check(ADVISED, (4,))['details'])
         self.bless(ADVISED, runs=2)
         self.check(ADVISED, (0,))
 
