@@ -90,6 +90,12 @@ void invariants_expect_slot(const struct model_world *w, uint32_t attempt);
 void invariants_expect_finish(const struct model_world *w, uint32_t attempt);
 // Held as finished, and taken back by a decision of now.
 void invariants_attempt_reset(struct model_world *w, uint32_t attempt);
+// The number of events that the present master's log has accepted.
+uint32_t invariants_events_accepted(struct model_world *w);
+// The master decided on the reset of that attempt earlier, when its log had `n_events`.
+void invariants_reset_was_decided(struct model_world *w, uint32_t attempt, uint32_t n_events);
+// A running master restarts a whole stage, because its coordinator was not restored (H29).
+void invariants_stage_restarts(struct model_world *w, uint32_t stage);
 // The master is gone now; its job still exists if it had one.
 void invariants_master_died(struct model_world *w, uint32_t incarnation);
 void invariants_durable(struct model_world *w, uint32_t incarnation, uint64_t event);

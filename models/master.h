@@ -77,6 +77,7 @@ struct model_master_state {
     int64_t restart_ns;              // and its end
     int64_t restart_delay_ns;        // of the failover being decided
     uint32_t step_event;   // number that the log gave to the step whose update is carried out
+    bool may_lack_stage;   // it has not looked for stages to initialize since its recovery
     bool recompute;        // a reset took something back: readiness is to be computed anew
     uint64_t traced_bytes; // last value of the trace's buffer counter; no part of the state
     struct {               // what the last step asked for that needs further steps
@@ -170,6 +171,17 @@ int64_t cpu_coordinator_free_ns(const struct model_world *w, uint32_t stage);
 
 // Failover (failover.c).
 void failover_reset(struct model_world *w, const struct recoup_action *action); // RESET_SUBTASKS
+// A finished subtask is taken back.
+void failover_take_back(struct model_world *w, uint32_t gid, enum recoup_reset_reason reason);
+// Cancels the attempt of an active subtask. Returns when the master hears that it has ended.
+int64_t failover_cancel(struct model_world *w, uint32_t gid);
+// Decides on the failure in w->incidents.failure, and sets restart_delay_ns. False: the job fails.
+bool failover_may_restart(struct model_world *w);
+// Schedules the two events that a restart waits for: its cancellations, and the restart delay.
+void failover_await(struct model_world *w, int64_t canceled_ns);
+// Adds a subtask behind `n` ascending ranges, and returns their new number.
+uint32_t failover_add_range(struct recoup_range *ranges, uint32_t n, uint32_t stage,
+                            uint32_t subtask);
 void failover_void(struct model_world *w);   // RECOVERY_FAILED: takes back what it had recovered
 void failover_global(struct model_world *w); // after RECOVERY_FAILED: the job starts over, or fails
 // Whether the master is scheduling subtasks, so that a global failure can restart them.
@@ -206,6 +218,8 @@ void master_call_waits(struct model_world *w, uint32_t attempt, int64_t asked_ns
 void master_deployment_waits(struct model_world *w, uint32_t attempt);
 // Event: one of those two timeouts expires.
 void master_call_timed_out(struct model_world *w, uint32_t attempt, enum model_incident incident);
+// The attempt has got a slot, but one of its producers has been reset meanwhile.
+void master_deployment_fails(struct model_world *w, uint32_t attempt);
 // The attempt was deployed to a worker that was gone.
 void master_attempt_refused(struct model_world *w, uint32_t attempt);
 void master_failure_report(struct model_world *w, uint32_t attempt, uint64_t missing); // event

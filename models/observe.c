@@ -255,19 +255,34 @@ void observe_draw(struct model_world *w, uint32_t stream, uint64_t entity, uint6
     w->last_draws[stream].value = value;
 }
 
+static struct model_loss loss_of(struct model_world *w, uint32_t attempt, enum model_cause cause)
+{
+    const struct model_attempt *a = world_attempt(w, attempt);
+
+    return (struct model_loss){.number = w->events,
+                               .time_ns = w->now_ns,
+                               .subject = subject_of_attempt(w, attempt),
+                               .cause = cause,
+                               .attempt = attempt,
+                               .start_ns = a->start_ns,
+                               .ns = a->end_ns - a->start_ns};
+}
+
+void observe_missing(struct model_world *w, uint32_t attempt)
+{
+    const struct model_loss loss = loss_of(w, attempt, MODEL_CAUSE_PARTITION_LOST);
+
+    SIM_ASSERT(w->observer != NULL);
+    if (w->observer->missed != NULL)
+        w->observer->missed(w->observer->context, &loss);
+}
+
 void observe_loss(struct model_world *w, uint32_t attempt, enum model_cause cause, bool regained)
 {
     const struct model_observer *observer = w->observer;
-    const struct model_attempt *a = world_attempt(w, attempt);
-    struct model_loss loss = {.number = w->events,
-                              .time_ns = w->now_ns,
-                              .subject = subject_of_attempt(w, attempt),
-                              .cause = cause,
-                              .attempt = attempt,
-                              .start_ns = a->start_ns,
-                              .ns = a->end_ns - a->start_ns,
-                              .regained = regained};
+    struct model_loss loss = loss_of(w, attempt, cause);
 
+    loss.regained = regained;
     SIM_ASSERT(observer != NULL);
     SIM_ASSERT(cause < MODEL_CAUSE_COUNT);
     if (observer->lost != NULL)

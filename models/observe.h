@@ -113,6 +113,9 @@ struct model_observer {
     void (*struck)(void *context, const struct model_strike *strike); // may be NULL
     void (*dropped)(void *context, const struct model_drop *drop);    // may be NULL
     void (*decided)(void *context, const struct model_restart_decision *decision); // may be NULL
+    // The partition of a finished attempt is found missing. `lost` follows at its restart. May be
+    // NULL.
+    void (*missed)(void *context, const struct model_loss *loss);
     // A reader begins to wait for the partitions of a frozen worker. May be NULL.
     void (*stalled)(void *context, const struct model_subject *reader);
     // Called before each step of librecoup, which may never return, and after it. May be NULL.
@@ -151,6 +154,7 @@ void observe_dispatch(struct model_world *w, const struct sim_event *event);
 void observe_draw(struct model_world *w, uint32_t stream, uint64_t entity, uint64_t n,
                   int64_t value);
 void observe_loss(struct model_world *w, uint32_t attempt, enum model_cause cause, bool regained);
+void observe_missing(struct model_world *w, uint32_t attempt);
 void observe_drop(struct model_world *w, uint32_t attempt, enum model_drop_reason reason,
                   enum model_root_cause root);
 void observe_strike(struct model_world *w, uint32_t fault, uint32_t worker);

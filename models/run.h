@@ -9,6 +9,7 @@
 #include "models/observe.h"
 #include "models/prefix.h"
 #include "models/result.h"
+#include "models/steps/steps.h"
 #include "sim/arena.h"
 #include "sim/trace.h"
 
@@ -50,6 +51,8 @@ struct model_run_options {
     struct sim_law_memo *memo;
     // Watches the run event by event. NULL: nobody. Never changes a fingerprint.
     const struct model_observer *observer;
+    // Receives the steps of the run. NULL: nobody does. Never changes a fingerprint.
+    const struct model_steps_sink *steps;
 };
 
 // Runs `config` in `arena`, which is reset first, so that a second run in the same arena allocates

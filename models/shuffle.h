@@ -5,6 +5,7 @@
 #ifndef RECOUP_MODELS_SHUFFLE_H
 #define RECOUP_MODELS_SHUFFLE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct model_world;
@@ -14,6 +15,7 @@ struct model_shuffle {
     // By that edge and the producer's subtask: the attempt whose output is released, plus 1. A row
     // is NULL if the output is released only together with its partition.
     uint32_t **released;
+    bool *is_also_pointwise; // by edge
     uint32_t reported_to; // the last master that has had a report
 };
 
@@ -23,5 +25,12 @@ struct model_shuffle {
 void shuffle_master_dies(struct model_world *w);
 // Before a master's first report, drops each partition with a released output that it needs again.
 void shuffle_before_report(struct model_world *w);
+// Whether Flink decides the parallelism of the two stages of an edge together.
+bool shuffle_is_forward(const struct model_world *w, uint32_t edge);
+// Whether the master no longer tracks the output of a subtask for an edge, because all its readers
+// have finished: it has released the output, or has not asked for it in its recovery. An edge that
+// is also pointwise has two outputs, of which `is_pointwise` chooses.
+bool shuffle_is_given_up(const struct model_world *w, uint32_t edge, uint32_t subtask,
+                         bool is_pointwise);
 
 #endif

@@ -188,6 +188,10 @@ int recoup__job_begin_replay(struct recoup_job *job)
     int rc = recoup__replay_init(&job->replay, &job->state, first_finish);
     RECOUP_ASSERT(rc == 0 || rc == RECOUP_ENOMEM);
     job->has_replay = rc == 0;
+    // A failed flush can write an event twice. Only a checkpoint repeats one on purpose.
+    job->replay.rejects_repeats = job->keeps_stages &&
+                                  recoup__job_policy(job, RECOUP_POLICY_ON_ERROR) == 0 &&
+                                  recoup__job_policy(job, RECOUP_POLICY_COMPACTION) == 0;
     return rc;
 }
 

@@ -265,6 +265,33 @@ static void mark_lost(struct recoup__closure *closure, const struct recoup_edge_
     }
 }
 
+// Marks the producers whose second, pointwise output a marked consumer had given up (imitation.h).
+static void mark_second_outputs(struct recoup__closure *closure,
+                                const struct recoup_edge_spec *edge, uint32_t first, uint32_t end)
+{
+    const struct recoup__state *state = closure->state;
+    const struct recoup__stage *from = &state->stages[edge->producer];
+    const struct recoup__stage *to = &state->stages[edge->consumer];
+    const struct recoup_edge_spec second = {edge->producer, edge->consumer, RECOUP_POINTWISE};
+    bool recovery = (closure->flags & RECOUP__CLOSURE_RECOVERY) != 0;
+    RECOUP_ASSERT(end <= to->parallelism);
+    if (state->also_pointwise == NULL || !state->also_pointwise[edge - state->graph->edges] ||
+        (!recovery && !state->outputs_apart_released)) {
+        return;
+    }
+    for (uint32_t i = first; i < end; i++) {
+        uint32_t p_first;
+        uint32_t p_count;
+        recoup_pointwise_producers(from->parallelism, to->parallelism, i, &p_first, &p_count);
+        for (uint32_t p = p_first; to->marks[i] != 0 && p < p_first + p_count; p++) {
+            if (recoup__state_is_finished(state, edge->producer, p)
+                && was_read(state, &second, p)) {
+                mark(closure, edge->producer, p, RECOUP_RESET_PARTITION_MISSING, true);
+            }
+        }
+    }
+}
+
 static bool spread_up(struct recoup__closure *closure, uint32_t stage)
 {
     const struct recoup__graph *graph = closure->state->graph;
@@ -281,6 +308,7 @@ static bool spread_up(struct recoup__closure *closure, uint32_t stage)
     for (uint32_t e = 0; e < graph->nodes[stage].in_count; e++) {
         const struct recoup_edge_spec *edge = recoup__graph_in(graph, stage, e);
         const struct recoup__stage *from = &closure->state->stages[edge->producer];
+        mark_second_outputs(closure, edge, first, end);
         if ((from->lost == 0 && !reads_its_own(closure, edge)) ||
             closure->stages[edge->producer].marked == from->parallelism) {
             continue;

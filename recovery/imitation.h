@@ -18,6 +18,9 @@ void recoup__job_up_since(struct recoup_job *job, int64_t since_ns);
 // `outputs` has a number for each edge, equal for those of a producer that share an output. It must
 // outlive the job. Between recoup_create() and START.
 void recoup__job_outputs_apart(struct recoup_job *job, bool released, const uint32_t *outputs);
+// `edges` says for each all-to-all edge whether its consumer also reads a pointwise output of that
+// producer. It must outlive the job. After recoup__job_outputs_apart(), and before START.
+void recoup__job_also_pointwise(struct recoup_job *job, const bool *edges);
 
 // No partition is released because its consumers have finished, as with Flink's
 // jobmanager.partition.release-during-job-execution: false. Between recoup_create() and START.
@@ -34,11 +37,21 @@ void recoup__job_flushes_again(struct recoup_job *job);
 void recoup__job_keeps_stages(struct recoup_job *job);
 // The parallelism with which the host must initialize such a stage again; 0 for any other stage.
 uint32_t recoup__job_kept_parallelism(const struct recoup_job *job, uint32_t stage);
+// Adds a stage that Flink initializes between two failures of one recovery. After RECOVERY_FAILED.
+void recoup__job_keep_stage(struct recoup_job *job, uint32_t stage, uint32_t parallelism);
 
 // What a corrupted map of partition reports does to Flink's wait for workers. With `times_out`, the
 // wait lasts until its timeout even if nothing is missing. With `fails`, the recovery fails with
 // RECOUP_EINTERNAL when the wait ends. Only in the phase WAITING. Several calls add up.
 void recoup__job_corrupt_reports(struct recoup_job *job, bool times_out, bool fails);
+
+// The host finds the subtasks that a failure restarts, as Flink's scheduler does, and steps
+// SUBTASKS_FAILED when it restarts them. Exactly those are reset. Call it between recoup_create()
+// and START.
+void recoup__job_resets_as_told(struct recoup_job *job);
+// Whether a stage was recovered without the state of its coordinator, so that it can restart only
+// as a whole. True only once, because the host then does that.
+bool recoup__job_take_unrestored(struct recoup_job *job, uint32_t stage);
 
 // Of the resets that are not confirmed yet the last one takes in those that it would have met in
 // Flink, which restarts them together and writes one record: those with a reader in common. Beyond

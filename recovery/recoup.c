@@ -173,11 +173,31 @@ void recoup__job_outputs_apart(struct recoup_job *job, bool released, const uint
     job->state.outputs_apart_released = released;
 }
 
+void recoup__job_also_pointwise(struct recoup_job *job, const bool *edges)
+{
+    RECOUP_ASSERT(job->phase == RECOUP_PHASE_CREATED && job->state.outputs_apart);
+    job->state.also_pointwise = edges;
+}
+
 void recoup__job_keeps_partitions(struct recoup_job *job)
 {
     RECOUP_ASSERT(job != NULL);
     RECOUP_ASSERT(job->phase == RECOUP_PHASE_CREATED);
     job->releases.keeps_all = true;
+}
+
+void recoup__job_resets_as_told(struct recoup_job *job)
+{
+    RECOUP_ASSERT(job->phase == RECOUP_PHASE_CREATED);
+    job->resets_as_told = true;
+}
+
+bool recoup__job_take_unrestored(struct recoup_job *job, uint32_t stage)
+{
+    RECOUP_ASSERT(job->resets_as_told && stage < job->graph.n_stages);
+    bool is_unrestored = job->state.stages[stage].time_bomb;
+    job->state.stages[stage].time_bomb = false;
+    return is_unrestored;
 }
 
 void recoup__job_keeps_stages(struct recoup_job *job)
@@ -190,6 +210,12 @@ uint32_t recoup__job_kept_parallelism(const struct recoup_job *job, uint32_t sta
 {
     RECOUP_ASSERT(stage < job->graph.n_stages);
     return job->graph.nodes[stage].kept_parallelism;
+}
+
+void recoup__job_keep_stage(struct recoup_job *job, uint32_t stage, uint32_t parallelism)
+{
+    RECOUP_ASSERT(job->keeps_stages && !recoup__state_initialized(&job->state, stage));
+    job->graph.nodes[stage].kept_parallelism = parallelism;
 }
 
 void recoup__job_corrupt_reports(struct recoup_job *job, bool times_out, bool fails)

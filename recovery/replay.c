@@ -100,7 +100,8 @@ static int apply_initialized(struct recoup__replay *replay, struct recoup__pictu
         return RECOUP_EFOREIGN;
     }
     if (picture->parallelism[stage] != 0) {
-        return picture->parallelism[stage] == parallelism ? 0 : RECOUP_EFOREIGN;
+        bool is_harmless = picture->parallelism[stage] == parallelism && !replay->rejects_repeats;
+        return is_harmless ? 0 : RECOUP_EFOREIGN;
     }
     // In a checkpoint a record of the day may stand before those that repeat the state.
     bool ordered = !in_checkpoint(replay, picture);

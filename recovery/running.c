@@ -13,6 +13,9 @@ static int write_initialized(struct recoup_job *job, uint32_t stage, uint32_t pa
                              uint64_t *sequence)
 {
     if (job->graph.nodes[stage].kept_parallelism != 0) { // see recoup__job_keeps_stages()
+        if (job->resets_as_told) {
+            return 0; // the host resets all such stages together
+        }
         struct recoup_range all = {.stage = stage, .count = parallelism};
         int rc = recoup__job_reserve_reset(job, 1);
         return rc != 0 ? rc : recoup__job_record_reset(job, &all, 1, 0, sequence);
@@ -194,7 +197,9 @@ int recoup__job_subtasks_failed(struct recoup_job *job, const struct recoup_even
         recoup__closure_add(&job->closure, ranges[i].stage, ranges[i].first, ranges[i].count,
                             RECOUP_RESET_FAILED);
     }
-    recoup__closure_expand(&job->closure);
+    if (!job->resets_as_told) {
+        recoup__closure_expand(&job->closure);
+    }
     return recoup__job_reset(job, true, sequence);
 }
 

@@ -89,6 +89,7 @@ struct recoup__state {
     uint64_t hash[2]; // S4
     bool outputs_apart;          // imitation.h: each stage that reads has outputs of its own,
     bool outputs_apart_released; // which go with it while the job runs
+    const bool *also_pointwise;  // imitation.h: by edge; may be NULL
 };
 
 // What is known of a finish.

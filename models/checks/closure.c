@@ -19,7 +19,8 @@ static uint32_t finished_consumer(const struct model_world *w, const struct reco
         recoup_pointwise_consumers(from->parallelism, to->parallelism, index, &first, &count);
     }
     for (uint32_t gid = to->gid_first + first; gid < to->gid_first + first + count; gid++) {
-        if (invariant_held(w, gid) != MODEL_NONE) {
+        // A later failure may have taken over the consumer's reset.
+        if (invariant_held(w, gid) != MODEL_NONE && regions_restart_ns(w, gid) < 0) {
             return gid;
         }
     }

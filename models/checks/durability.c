@@ -146,7 +146,8 @@ static bool needs_record(const struct model_world *w, const struct recoup_event 
                       event->type == RECOUP_EVENT_PARTITION_LOST ||
                       event->type == RECOUP_EVENT_GLOBAL_FAILURE;
     bool needs = event->type == RECOUP_EVENT_SUBTASK_FINISHED ||
-                 event->type == RECOUP_EVENT_STAGE_INITIALIZED ||
+                 (event->type == RECOUP_EVENT_STAGE_INITIALIZED &&
+                  !w->stages[event->stage_initialized.stage].is_unlogged) ||
                  (event->type == RECOUP_EVENT_RESETS_DONE && !is_early);
 
     for (uint32_t i = 0; (needs || is_failure) && i < update->n_actions; i++) {

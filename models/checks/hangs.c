@@ -153,6 +153,7 @@ static bool is_idle(const struct model_world *w)
     bool has_worker = false;
 
     if (!master->alive || !master->running || master->publishing || master->n_resets > 0 ||
+        w->regions.n_pending > 0 ||
         master->awaits_result ||
         (w->schedule.ready.count > 0 && w->schedule.free_workers.count == 0)) {
         return false;

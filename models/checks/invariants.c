@@ -472,6 +472,26 @@ void invariants_attempt_reset(struct model_world *w, uint32_t attempt)
     SIM_ASSERT(invariant_held(w, world_attempt(w, attempt)->gid) != attempt || w->error != 0);
 }
 
+uint32_t invariants_events_accepted(struct model_world *w)
+{
+    if (!w->invariants.on || !invariants_reserve(w)) {
+        return 0;
+    }
+    return (uint32_t)invariant_incarnation_of(w, w->master.incarnation)->accepted;
+}
+
+void invariants_reset_was_decided(struct model_world *w, uint32_t attempt, uint32_t n_events)
+{
+    const uint32_t index =
+        w->invariants.on && w->error == 0 ? invariant_shadow_of(w, attempt)->taking : 0;
+
+    if (index != 0) {
+        struct invariant_taking *taking = sim_chunks_at(&w->invariants.own->takings, index - 1);
+
+        taking->event = n_events;
+    }
+}
+
 // --- the end -------------------------------------------------------------------------------------
 
 // L5. Mostly time has moved on since the last look.

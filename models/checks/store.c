@@ -260,6 +260,13 @@ static void check_partitions(struct model_world *w, const struct recoup_action *
     SIM_ASSERT(w->master.alive);
 }
 
+void invariants_stage_restarts(struct model_world *w, uint32_t stage)
+{
+    for (uint32_t i = 0; w->invariants.on && i < w->stages[stage].parallelism; i++) {
+        invariant_taint(w, w->stages[stage].gid_first + i, invariant_blame(w, "H29"));
+    }
+}
+
 static void check_reset(struct model_world *w, const struct recoup_action *action)
 {
     uint32_t restarted = MODEL_NONE; // the stage that was last seen to restart as a whole
@@ -267,14 +274,12 @@ static void check_reset(struct model_world *w, const struct recoup_action *actio
     SIM_ASSERT(action->type == RECOUP_ACTION_RESET_SUBTASKS);
     for (uint32_t i = 0; i < action->reset_subtasks.n_ranges; i++) {
         const struct recoup_reset_range *range = &action->reset_subtasks.ranges[i];
-
-        const struct model_world_stage *stage = &w->stages[range->range.stage];
         bool is_stage_only = w->master.running && range->range.stage != restarted &&
                              range->reason == RECOUP_RESET_COORDINATOR_UNSUPPORTED;
 
         restarted = is_stage_only ? range->range.stage : restarted;
-        for (uint32_t k = 0; is_stage_only && k < stage->parallelism; k++) {
-            invariant_taint(w, stage->gid_first + k, invariant_blame(w, "H29"));
+        if (is_stage_only) {
+            invariants_stage_restarts(w, range->range.stage);
         }
         if (w->master.running || !w->master.settled) {
             continue;

@@ -73,7 +73,8 @@ static bool is_optional(const struct model_world *w, const struct recoup_partiti
 {
     const struct model_world_stage *stage = &w->stages[partition->stage];
     uint32_t gid = stage->gid_first + partition->subtask;
-    bool has_several = w->config->profile == RECOUP_PROFILE_FLINK_1_20 && stage->n_out_edges > 1;
+    bool is_flink = w->config->profile == RECOUP_PROFILE_FLINK_1_20;
+    bool has_several = is_flink && stage->n_out_edges > 1;
 
     // Before the end of the replay, any consumer may turn out to be finished.
     if (recoup_phase(w->master.job) < RECOUP_PHASE_WAITING) {
@@ -81,6 +82,14 @@ static bool is_optional(const struct model_world *w, const struct recoup_partiti
     }
     if (partition->subtask >= stage->parallelism) {
         return false;
+    }
+    for (uint32_t e = 0; is_flink && e < stage->n_out_edges; e++) {
+        const struct recoup_edge_spec *edge = &w->edges[stage->out_edges[e]];
+        const struct recoup_edge_spec second = {edge->producer, edge->consumer, RECOUP_POINTWISE};
+
+        if (w->shuffle.is_also_pointwise[stage->out_edges[e]] && consumed_on(w, &second, gid)) {
+            return true;
+        }
     }
     if (has_several) {
         return count_consumed_edges(w, gid) > 0;

@@ -30,8 +30,7 @@ static enum model_cause cause_of(struct model_world *w, uint32_t attempt,
     return MODEL_CAUSE_DOWNSTREAM_OF_RESET;
 }
 
-// A finished subtask is taken back.
-static void take_back(struct model_world *w, uint32_t gid, enum recoup_reset_reason reason)
+void failover_take_back(struct model_world *w, uint32_t gid, enum recoup_reset_reason reason)
 {
     struct model_subtask *subtask = &w->subtasks[gid];
     uint32_t attempt = subtask->attempt;
@@ -58,9 +57,7 @@ static bool ended(const struct model_attempt *attempt)
     return attempt->state == MODEL_ATTEMPT_ENDED;
 }
 
-// Orders the attempt of an active subtask to be cancelled; returns when its end is known to the
-// master.
-static int64_t cancel(struct model_world *w, uint32_t gid)
+int64_t failover_cancel(struct model_world *w, uint32_t gid)
 {
     struct model_subtask *subtask = &w->subtasks[gid];
     const struct model_attempt *attempt = world_attempt(w, subtask->attempt);
@@ -73,11 +70,14 @@ static int64_t cancel(struct model_world *w, uint32_t gid)
     if (ended(attempt)) {
         worker_vacate(w,
                       subtask->attempt); // for all that the master knows of a worker that is gone
-        return w->now_ns;
+    } else {
+        there_ns = worker_latency_to_worker(w, attempt->worker);
+        back_ns = worker_latency_to_master(w, attempt->worker);
+        world_push(w, w->now_ns + there_ns, MODEL_EVENT_WORKER_CANCEL, subtask->attempt, 0);
     }
-    there_ns = worker_latency_to_worker(w, attempt->worker);
-    back_ns = worker_latency_to_master(w, attempt->worker);
-    world_push(w, w->now_ns + there_ns, MODEL_EVENT_WORKER_CANCEL, subtask->attempt, 0);
+    if (w->steps != NULL)
+        steps_write(w, "cancel attempt=%" PRIu32 " confirmed=%" PRId64, subtask->attempt,
+                    w->now_ns + there_ns + back_ns);
     return w->now_ns + there_ns + back_ns;
 }
 
@@ -93,9 +93,9 @@ static int64_t apply_range(struct model_world *w, const struct recoup_reset_rang
         uint32_t gid = stage->gid_first + reset->range.first + i;
         struct model_subtask *subtask = &w->subtasks[gid];
         if (subtask->state == MODEL_SUBTASK_FINISHED)
-            take_back(w, gid, reset->reason);
+            failover_take_back(w, gid, reset->reason);
         if (subtask->state == MODEL_SUBTASK_ACTIVE) {
-            int64_t at_ns = cancel(w, gid);
+            int64_t at_ns = failover_cancel(w, gid);
             done_ns = at_ns > done_ns ? at_ns : done_ns;
         } else if (confirm && subtask->state != MODEL_SUBTASK_CANCELING) {
             if (subtask->state == MODEL_SUBTASK_READY)
@@ -112,6 +112,15 @@ static void forget_reset(struct model_master_state *m, uint32_t i)
     SIM_ASSERT(i < m->n_resets);
     memmove(&m->resets[i], &m->resets[i + 1], (m->n_resets - i - 1) * sizeof(m->resets[0]));
     m->n_resets--;
+}
+
+void failover_await(struct model_world *w, int64_t canceled_ns)
+{
+    const struct model_master_state *m = &w->master;
+
+    world_push(w, canceled_ns, MODEL_EVENT_CANCELED, 0, m->incarnation);
+    world_push(w, w->now_ns + m->restart_delay_ns, MODEL_EVENT_RESTART_DELAY,
+               MODEL_RESTART_OF_TASKS, m->incarnation);
 }
 
 // A failure joins restarts that are due and concern the same tasks, and puts them off.
@@ -132,9 +141,7 @@ static void await_restart(struct model_world *w, uint32_t id, int64_t canceled_n
     SIM_ASSERT(m->n_resets <= MODEL_RESETS_MAX);
     m->resets[m->n_resets++] = (struct model_reset){
         .id = id, .canceled_ns = canceled_ns, .due_ns = w->now_ns + m->restart_delay_ns};
-    world_push(w, canceled_ns, MODEL_EVENT_CANCELED, 0, m->incarnation);
-    world_push(w, w->now_ns + m->restart_delay_ns, MODEL_EVENT_RESTART_DELAY,
-               MODEL_RESTART_OF_TASKS, m->incarnation);
+    failover_await(w, canceled_ns);
 }
 
 // A job stays FAILING until its running tasks confirm their cancellation. Losing the leadership
@@ -147,25 +154,39 @@ static bool is_suspended_first(struct model_world *w)
     return m->steps_down_ns > w->now_ns && m->silent_ns <= m->froze_ns && !race_fails_first(w);
 }
 
+bool failover_may_restart(struct model_world *w)
+{
+    struct model_master_state *m = &w->master;
+
+    if (is_suspended_first(w)) {
+        m->restart_delay_ns = m->steps_down_ns - w->now_ns + 1; // the successor restarts them
+        if (w->steps != NULL)
+            steps_write(w, "suspended-first");
+    } else if (!restart_allowed(w, w->incidents.failure.incident)) {
+        regions_abandon(w);
+        incident_fails_job(w, w->incidents.failure);
+        return false;
+    }
+    return true;
+}
+
 void failover_reset(struct model_world *w, const struct recoup_action *action)
 {
     struct model_master_state *m = &w->master;
     int64_t done_ns = w->now_ns;
 
     SIM_ASSERT(action->type == RECOUP_ACTION_RESET_SUBTASKS);
+    if (w->regions.is_resetting) {
+        regions_reset(w, action);
+        return;
+    }
     for (uint32_t i = 0; i < action->reset_subtasks.n_ranges; i++) {
         int64_t at_ns =
             apply_range(w, &action->reset_subtasks.ranges[i], action->reset_subtasks.confirm);
         done_ns = at_ns > done_ns ? at_ns : done_ns;
     }
-    if (!action->reset_subtasks.confirm)
+    if (!action->reset_subtasks.confirm || !failover_may_restart(w))
         return;
-    if (is_suspended_first(w)) {
-        m->restart_delay_ns = m->steps_down_ns - w->now_ns + 1; // the successor restarts them
-    } else if (!restart_allowed(w, w->incidents.failure.incident)) {
-        incident_fails_job(w, w->incidents.failure);
-        return;
-    }
     m->recompute = true;
     await_restart(w, action->reset_subtasks.reset, done_ns);
 }
@@ -181,7 +202,8 @@ static void resume_subtasks(struct model_world *w)
         for (uint32_t i = 0; i < stage->parallelism; i++) {
             struct model_subtask *subtask = &w->subtasks[stage->gid_first + i];
             struct recoup_subtask state;
-            if (subtask->state != MODEL_SUBTASK_CANCELING)
+            if (subtask->state != MODEL_SUBTASK_CANCELING ||
+                regions_restart_ns(w, stage->gid_first + i) >= 0)
                 continue;
             recoup_subtask(w->master.job, s, i, &state);
             if (state.resetting)
@@ -218,17 +240,20 @@ static void resets_done(struct model_world *w)
     schedule_deploy(w);
 }
 
-// True if the present master has something to restart.
-static bool awaits_restart(const struct model_world *w, uint64_t incarnation)
+// True if the event of that incarnation reaches a master that can restart subtasks.
+static bool may_restart_now(const struct model_world *w, uint64_t incarnation)
 {
     SIM_ASSERT(incarnation <= w->master.incarnation);
-    return incarnation == w->master.incarnation && w->master.running && w->master.n_resets > 0;
+    return incarnation == w->master.incarnation && w->master.running;
 }
 
 void master_canceled(struct model_world *w, uint64_t incarnation)
 {
-    if (!awaits_restart(w, incarnation))
+    if (!may_restart_now(w, incarnation))
         return;
+    if (w->steps != NULL)
+        steps_write(w, "cancels-confirmed");
+    regions_canceled(w);
     for (uint32_t i = 0; i < w->master.n_resets; i++) // others have been put off
         w->master.resets[i].canceled |= w->now_ns >= w->master.resets[i].canceled_ns;
     resets_done(w);
@@ -237,13 +262,16 @@ void master_canceled(struct model_world *w, uint64_t incarnation)
 void master_restart_delay(struct model_world *w, uint32_t what, uint64_t incarnation)
 {
     SIM_ASSERT(what <= MODEL_RESTART_OF_ALL);
+    if (w->steps != NULL && incarnation == w->master.incarnation && !w->master.terminating)
+        steps_write(w, "restart-timer");
     if (what == MODEL_RESTART_OF_ALL) {
         if (incarnation == w->master.incarnation && w->master.failed && !w->master.running)
             master_restart_over(w);
         return;
     }
-    if (!awaits_restart(w, incarnation))
+    if (!may_restart_now(w, incarnation))
         return;
+    regions_delay_over(w);
     for (uint32_t i = 0; i < w->master.n_resets; i++)
         w->master.resets[i].delayed |= w->now_ns >= w->master.resets[i].due_ns;
     resets_done(w);
@@ -257,8 +285,8 @@ static void after_failure(struct model_world *w)
     if (w->master.alive && w->master.running && w->master.recompute) {
         w->master.recompute = false;
         schedule_recompute(w, true);
-        schedule_deploy(w);
     }
+    schedule_deploy(w); // a cancelled attempt may have left its slot
     SIM_ASSERT(SIM_ERGO(w->master.running, w->master.job != NULL));
 }
 
@@ -271,15 +299,20 @@ static void step_failed_ranges(struct model_world *w, const struct recoup_range 
     master_step(w, &event);
 }
 
-static void step_failed(struct model_world *w, uint32_t stage, uint32_t subtask)
+static void fail_subtask(struct model_world *w, uint32_t gid, uint64_t missing)
 {
+    const uint32_t stage = world_stage_of(w, gid);
+    const uint32_t subtask = gid - w->stages[stage].gid_first;
+
     SIM_ASSERT(subtask < w->stages[stage].parallelism);
-    step_failed_ranges(w, &(struct recoup_range){stage, subtask, 1}, 1);
+    if (regions_apply(w))
+        regions_fail(w, gid, missing);
+    else
+        step_failed_ranges(w, &(struct recoup_range){stage, subtask, 1}, 1);
 }
 
-// Adds a subtask to the `n` ranges of a batch, and returns their new number.
-static uint32_t add_failed(struct recoup_range *ranges, uint32_t n, uint32_t stage,
-                           uint32_t subtask)
+uint32_t failover_add_range(struct recoup_range *ranges, uint32_t n, uint32_t stage,
+                            uint32_t subtask)
 {
     struct recoup_range *last = n > 0 ? &ranges[n - 1] : NULL;
 
@@ -304,7 +337,12 @@ void failover_restart_all(struct model_world *w, enum model_root_cause root)
     w->incidents.failure = incident_now(w, MODEL_INCIDENT_GLOBAL_FAILURE, root);
     for (uint32_t i = 0; i < w->config->n_stages; i++)
         w->stages[i].restored_by = 0;
-    master_step(w, &(struct recoup_event){.type = RECOUP_EVENT_GLOBAL_FAILURE});
+    if (w->steps != NULL)
+        steps_write(w, "global-failure");
+    if (regions_apply(w))
+        regions_fail_all(w);
+    else
+        master_step(w, &(struct recoup_event){.type = RECOUP_EVENT_GLOBAL_FAILURE});
     after_failure(w);
 }
 
@@ -359,6 +397,16 @@ void master_call_timed_out(struct model_world *w, uint32_t index, enum model_inc
     master_attempt_failed(w, index, MODEL_INPUTS_THERE);
 }
 
+// Flink cannot describe such an input to the worker (TaskDeploymentDescriptorFactory).
+void master_deployment_fails(struct model_world *w, uint32_t index)
+{
+    SIM_ASSERT(world_attempt(w, index)->state == MODEL_ATTEMPT_DEPLOYING);
+    world_attempt(w, index)->state = MODEL_ATTEMPT_ENDED;
+    incident_mark(w, index,
+                  incident_now(w, MODEL_INCIDENT_PARTITION_RELEASED, MODEL_ROOT_NO_RESTART));
+    world_push(w, w->now_ns, MODEL_EVENT_FAILURE_REPORT, index, MODEL_INPUTS_THERE);
+}
+
 // A dead worker's slots look free until its death is noticed, so that subtasks are deployed there
 // again and again. Each time the call is refused, which is one more failure of a task.
 void master_attempt_refused(struct model_world *w, uint32_t index)
@@ -410,7 +458,6 @@ void master_failure_report(struct model_world *w, uint32_t index, uint64_t missi
 {
     struct model_master_state *m = &w->master;
     const struct model_attempt *attempt = world_attempt(w, index);
-    uint32_t stage = attempt->stage;
 
     SIM_ASSERT(attempt->state == MODEL_ATTEMPT_ENDED);
     if (!m->running || attempt->incarnation != m->incarnation ||
@@ -421,11 +468,14 @@ void master_failure_report(struct model_world *w, uint32_t index, uint64_t missi
     w->incidents.failure = incident_of(w, index);
     if (missing == MODEL_INPUTS_THERE && fails_alone(w, index))
         return;
-    if (missing != MODEL_INPUTS_THERE)
+    if (missing != MODEL_INPUTS_THERE && !regions_apply(w))
         step_partition_lost(w, (uint32_t)(missing >> 32), (uint32_t)missing);
     if (m->alive && m->running && w->subtasks[attempt->gid].state == MODEL_SUBTASK_ACTIVE &&
-        !w->ended)
-        step_failed(w, stage, attempt->gid - w->stages[stage].gid_first);
+        !w->ended) {
+        if (w->steps != NULL)
+            steps_failure(w, index, missing);
+        fail_subtask(w, attempt->gid, missing);
+    }
     after_failure(w);
 }
 
@@ -478,13 +528,23 @@ static void fail_subtasks_of(struct model_world *w, uint32_t worker)
             continue; // of a newer registration of the same worker
         uint32_t stage = world_stage_of(w, gid);
         uint32_t index = gid - w->stages[stage].gid_first;
+        if (w->steps != NULL)
+            steps_write(w, "slot-lost attempt=%" PRIu32, w->subtasks[gid].attempt);
         if (w->config->engine.batches_failures)
-            n_batched = add_failed(w->engine.failed, n_batched, stage, index);
+            n_batched = failover_add_range(w->engine.failed, n_batched, stage, index);
         else
-            step_failed(w, stage, index);
+            fail_subtask(w, gid, MODEL_INPUTS_THERE);
     }
     if (n_batched > 0)
         step_failed_ranges(w, w->engine.failed, n_batched);
+}
+
+// During its wait for the workers, Flink keeps the report of one that is lost. It then tracks those
+// partitions, until a reader misses them (JobMaster.fetchedPartitionsWithMetrics).
+static bool keeps_report(const struct model_world *w)
+{
+    return regions_apply(w) && w->config->options.policy[RECOUP_POLICY_WAIT] == 0 &&
+           recoup_phase(w->master.job) == RECOUP_PHASE_WAITING;
 }
 
 // Flink fails the tasks first and forgets the outputs then (JobMaster.disconnectTaskManager), so
@@ -503,7 +563,7 @@ void master_worker_lost(struct model_world *w, uint32_t worker)
         fail_copies_of(w, worker);
     fail_subtasks_of(w, worker);
     event.worker_lost.worker = worker;
-    if (m->alive && !w->ended && !w->config->has_remote_shuffle)
+    if (m->alive && !w->ended && !w->config->has_remote_shuffle && !keeps_report(w))
         master_step(w, &event);
     after_failure(w);
 }

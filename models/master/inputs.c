@@ -192,6 +192,41 @@ static bool fails_on_tier(struct model_world *w, uint32_t index)
     return true;
 }
 
+// When the first of the attempt's producers is restarted; -1 if none waits for that.
+static int64_t first_restart_ns(const struct model_world *w, const struct model_attempt *attempt)
+{
+    const struct model_world_stage *stage = &w->stages[attempt->stage];
+    int64_t first_ns = -1;
+
+    for (uint32_t e = 0; w->regions.n_pending > 0 && e < stage->n_in_edges; e++) {
+        const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
+        uint32_t at, end;
+        for (producers_of(w, attempt, edge, &at, &end); at < end; at++) {
+            int64_t ns = regions_restart_ns(w, w->stages[edge->producer].gid_first + at);
+            first_ns = ns >= 0 && (first_ns < 0 || ns < first_ns) ? ns : first_ns;
+        }
+    }
+    return first_ns;
+}
+
+// Flink can start a reader while a finished producer waits for its restart. That restart releases
+// the partition. The model assumes that the reader has not read all of it by then, and so fails.
+static bool keeps_inputs(struct model_world *w, uint32_t index)
+{
+    const struct model_attempt *attempt = world_attempt(w, index);
+    int64_t restart_ns = w->subtasks[attempt->gid].state == MODEL_SUBTASK_ACTIVE
+                             ? first_restart_ns(w, attempt)
+                             : -1;
+
+    if (restart_ns < 0)
+        return true;
+    incident_mark(w, index,
+                  incident_now(w, MODEL_INCIDENT_PARTITION_RELEASED, MODEL_ROOT_NO_RESTART));
+    world_push(w, (restart_ns > w->now_ns ? restart_ns : w->now_ns) + 1, MODEL_EVENT_INPUT_MISSING,
+               index, MODEL_INPUTS_THERE);
+    return false;
+}
+
 bool inputs_found(struct model_world *w, uint32_t index)
 {
     const struct model_attempt *attempt = world_attempt(w, index);
@@ -204,7 +239,7 @@ bool inputs_found(struct model_world *w, uint32_t index)
         worker->first_read_ns = w->now_ns;
     }
     if (missing == MODEL_INPUTS_THERE)
-        return !fails_on_tier(w, index);
+        return !fails_on_tier(w, index) && (w->regions.n_pending == 0 || keeps_inputs(w, index));
     inherit_incident(w, index, missing);
     int64_t left_ns = reads_vanished_host(w, index)  ? connection_fails_ns(w, index) - w->now_ns
                       : lost_with_worker(w, missing) ? 0
@@ -218,7 +253,6 @@ bool inputs_found(struct model_world *w, uint32_t index)
 
 void inputs_given_up(struct model_world *w, uint32_t index, uint64_t missing)
 {
-    SIM_ASSERT(missing != MODEL_INPUTS_THERE);
     if (world_attempt(w, index)->state == MODEL_ATTEMPT_RUNNING)
         master_attempt_failed(w, index, missing);
     SIM_ASSERT(world_attempt(w, index)->state != MODEL_ATTEMPT_RUNNING);

@@ -41,11 +41,14 @@ static bool create_job(struct model_world *w)
         recoup__job_up_since(m->job, -w->config->master.uptime_ns);
     if (error == 0 && w->config->profile == RECOUP_PROFILE_FLINK_1_20) {
         recoup__job_outputs_apart(m->job, w->config->release_partitions, w->shuffle.outputs);
+        recoup__job_also_pointwise(m->job, w->shuffle.is_also_pointwise);
         recoup__job_keeps_stages(m->job);
         // Only Flink's stream does so. Another framing would repeat its file header.
         if (w->config->options.policy[RECOUP_POLICY_FRAMING] == 0)
             recoup__job_flushes_again(m->job);
     }
+    if (error == 0 && regions_apply(w))
+        recoup__job_resets_as_told(m->job);
     if (error == 0 && !w->config->release_partitions)
         recoup__job_keeps_partitions(m->job);
     if (error == 0) {
@@ -89,6 +92,8 @@ int master_init(struct model_world *w)
     fill_graph(w, m->stage_specs, m->coordinator_specs);
     if (shuffle_init(w) != 0)
         return SIM_ENOMEM;
+    if (w->options->steps != NULL)
+        steps_begin(w);
     m->incarnation = 1;
     m->alive = true;
     m->deadline_ns = RECOUP_NEVER;
@@ -228,8 +233,11 @@ static void die(struct model_world *w, enum death how)
         recoup_state_hash(m->job, hash);
         sim_fingerprint_bytes(&w->fingerprint, SIM_LAYER_STATE, hash, sizeof(hash));
     }
+    if (w->steps != NULL)
+        steps_write(w, "crash");
     backlog_judge(w);
     shuffle_master_dies(w);
+    regions_abandon(w);
     m->alive = false;
     invariants_master_died(w, m->incarnation);
     ledger_recovery_ends(w);
@@ -348,6 +356,8 @@ void master_freeze(struct model_world *w, int64_t lasts_ns)
     int64_t added_ns = m->thaws_ns > w->now_ns ? w->now_ns + lasts_ns - m->thaws_ns : lasts_ns;
     m->frozen_ns += added_ns;
     m->thaws_ns = w->now_ns + lasts_ns;
+    if (w->steps != NULL)
+        steps_write(w, "pause until=%" PRId64, m->thaws_ns);
     splits_master_frozen(w, added_ns);
     workers_master_frozen(w);
     if (election_misses_renewal(w, m->thaws_ns - m->froze_ns)) {

@@ -55,17 +55,31 @@ static uint64_t finished_bytes(const struct model_world *w, const struct recoup_
     return bytes;
 }
 
+// What each of `n` subtasks reads of an input. Subtasks with the same producers share that range.
+static uint64_t input_bytes(const struct model_world *w, uint32_t edge, uint64_t n, bool pointwise)
+{
+    const bool is_flink_2 = !w->config->forgets_forward_groups;
+    const uint64_t producers = w->stages[w->edges[edge].producer].parallelism;
+    const uint64_t ranges = !pointwise ? 1 : producers > 0 && producers < n ? producers : n;
+
+    // The decider of Flink 2.x gives each subtask a map and ranges of its own.
+    if (is_flink_2 && w->config->stages[w->edges[edge].consumer].parallelism == 0)
+        return 45 + 55 * n;
+    return 45 + (is_flink_2 ? 35 : 29) * n + 9 * ranges;
+}
+
 // An initialized stage's record lists which part of each input every subtask reads.
 static uint64_t initialized_bytes(const struct model_world *w, const struct recoup__record *record)
 {
     const struct model_world_stage *stage = &w->stages[record->initialized.stage];
-    uint64_t n = record->initialized.parallelism, bytes = 498;
+    uint64_t n = record->initialized.parallelism, bytes = stage->n_in_edges > 0 ? 1003 : 498;
 
     SIM_ASSERT(record->initialized.stage < w->config->n_stages);
     for (uint32_t e = 0; e < stage->n_in_edges; e++) {
-        bool pointwise = w->edges[stage->in_edges[e]].exchange == RECOUP_POINTWISE;
-        uint64_t first = pointwise ? 1048 : 1057, further = pointwise ? 45 : 54;
-        bytes = (e == 0 ? first : bytes + further) + (pointwise ? 38 : 29) * n;
+        const uint32_t edge = stage->in_edges[e];
+
+        bytes += input_bytes(w, edge, n, w->edges[edge].exchange == RECOUP_POINTWISE);
+        bytes += w->shuffle.is_also_pointwise[edge] ? input_bytes(w, edge, n, true) : 0;
     }
     SIM_ASSERT(bytes >= 498);
     return bytes;
@@ -86,7 +100,7 @@ static uint64_t reset_bytes(const struct recoup__record *record)
 
 static uint32_t length(void *context, const struct recoup__record *record)
 {
-    const struct model_world *w = context;
+    struct model_world *w = context;
     uint64_t bytes = 0;
 
     if (record->type == RECOUP__RECORD_FINISHED)
@@ -98,6 +112,8 @@ static uint32_t length(void *context, const struct recoup__record *record)
     else if (record->type == RECOUP__RECORD_SNAPSHOT) // a late one, or those of a checkpoint
         bytes = snapshot_bytes(record);
     SIM_ASSERT(w->config->profile == RECOUP_PROFILE_FLINK_1_20);
+    if (w->steps != NULL)
+        steps_record(w, record, bytes);
     // The loader rejects larger snapshots. Other events are this large only at a parallelism that
     // Flink does not accept.
     return bytes <= RECOUP__PADDED_SIZE_MAX ? (uint32_t)bytes : RECOUP__PADDED_SIZE_MAX;

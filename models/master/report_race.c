@@ -107,6 +107,10 @@ bool report_race_loses(struct model_world *w, const struct recoup_event *report)
     if (symptom->fails_recovery) {
         m->report_bug = MODEL_ROOT_REPORT_RACE;
     }
+    if (w->steps != NULL) {
+        steps_write(w, "report-race times-out=%d fails=%d", symptom->times_out,
+                    symptom->fails_recovery);
+    }
     recoup__job_corrupt_reports(m->job, symptom->times_out, symptom->fails_recovery);
     invariants_reports_collide(w, symptom->loses_report ? report->worker_report.worker : MODEL_NONE,
                                symptom->effect);

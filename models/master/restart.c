@@ -127,6 +127,8 @@ bool restart_allowed(struct model_world *w, enum model_incident incident)
 {
     bool is_allowed = allowed_by_strategy(w);
 
+    if (w->steps != NULL)
+        steps_write(w, "restart allowed=%d delay=%" PRId64, is_allowed, w->master.restart_delay_ns);
     if (w->observer != NULL)
         observe_restart(w, incident, is_allowed);
     return is_allowed;

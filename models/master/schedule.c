@@ -180,7 +180,8 @@ __attribute__((unused)) static bool is_settled(const struct model_world *w,
         bool waits = stage->blocked_inputs != 0 || subtask->waiting_for != 0;
 
         if (subtask->waiting_for != count_awaited(w, stage, i) ||
-            subtask->state == (waits ? MODEL_SUBTASK_READY : MODEL_SUBTASK_WAITING))
+            (waits ? subtask->state == MODEL_SUBTASK_READY && !regions_apply(w)
+                   : subtask->state == MODEL_SUBTASK_WAITING))
             return false;
     }
     return true;
@@ -216,7 +217,8 @@ static void recompute_stage(struct model_world *w, uint32_t index, bool only_can
     for (uint32_t i = 0; i < stage->parallelism; i++) {
         struct model_subtask *subtask = &w->subtasks[stage->gid_first + i];
         subtask->waiting_for = has_pointwise ? count_awaited(w, stage, i) : 0;
-        if (subtask->state == MODEL_SUBTASK_READY &&
+        // Flink leaves a subtask scheduled if a restart that does not include it resets an input.
+        if (subtask->state == MODEL_SUBTASK_READY && !regions_apply(w) &&
             (stage->blocked_inputs != 0 || subtask->waiting_for != 0)) {
             subtask->state = MODEL_SUBTASK_WAITING;
             bitset_remove(&w->schedule.ready, stage->gid_first + i);
@@ -350,12 +352,17 @@ static void deploy(struct model_world *w, uint32_t gid, uint32_t worker)
         copies_add(w, index);
     else
         world_set_attempt(w, subtask, index);
+    const bool lacks_input = w->stages[stage].blocked_inputs != 0 || subtask->waiting_for != 0;
+    if (w->steps != NULL)
+        steps_slot(w, index, lacks_input);
     attempt->start_ns = w->now_ns + w->scheduling_delay_ns +
                         world_sample(w, &w->config->cluster.deploy, MODEL_STREAM_DEPLOY, gid,
                                      attempt->number, gid - w->stages[stage].gid_first);
     // A reader gets its first split only when the coordinator has time for it.
     if (attempt->start_ns < cpu_coordinator_free_ns(w, stage))
         attempt->start_ns = cpu_coordinator_free_ns(w, stage);
+    if (lacks_input)
+        master_deployment_fails(w, index);
     worker_occupy(w, index);
     if (attempt->state == MODEL_ATTEMPT_DEPLOYING)
         ledger_deployed(w, index);
@@ -456,6 +463,8 @@ void schedule_attempt_start(struct model_world *w, uint32_t index)
     }
     attempt->state = MODEL_ATTEMPT_RUNNING;
     ledger_started(w, index);
+    if (w->steps != NULL)
+        steps_write(w, "run attempt=%" PRIu32, index);
     // The worker reports the start and expects an answer (TaskExecutor.updateTaskExecutionState).
     if (w->master.thaws_ns > w->now_ns)
         master_call_waits(w, index, w->now_ns, MODEL_INCIDENT_START_TIMED_OUT);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "models/shuffle.h"
 
+#include "models/master/edges.h"
 #include "models/world.h"
 
 #include "sim/banned.h"
@@ -18,6 +19,14 @@ static bool is_released_pointwise(const struct model_world *w, uint32_t edge)
     return w->edges[edge].exchange == RECOUP_POINTWISE || input_of(w, edge)->is_also_pointwise;
 }
 
+bool shuffle_is_forward(const struct model_world *w, uint32_t edge)
+{
+    const struct model_stage *stages = w->config->stages;
+
+    return model_is_forward_edge(&stages[w->edges[edge].producer],
+                                 &stages[w->edges[edge].consumer], input_of(w, edge));
+}
+
 // As in StreamingJobGraphGenerator.createOrReuseOutput. The number stands for the producing
 // operator, the side output and the partitioner.
 static bool share_output(const struct model_world *w, uint32_t a, uint32_t b)
@@ -25,6 +34,7 @@ static bool share_output(const struct model_world *w, uint32_t a, uint32_t b)
     const struct recoup_stage_spec *planned = w->master.stage_specs;
 
     return !w->config->stages[w->edges[a].producer].separate_outputs &&
+           shuffle_is_forward(w, a) == shuffle_is_forward(w, b) &&
            w->edges[a].exchange == w->edges[b].exchange &&
            planned[w->edges[a].consumer].parallelism == planned[w->edges[b].consumer].parallelism &&
            is_released_pointwise(w, a) == is_released_pointwise(w, b) &&
@@ -58,6 +68,10 @@ int shuffle_init(struct model_world *w)
 
     shuffle->outputs = world_alloc(w, w->n_edges + 1, sizeof(*shuffle->outputs));
     shuffle->released = world_alloc(w, w->n_edges + 1, sizeof(*shuffle->released));
+    shuffle->is_also_pointwise = world_alloc(w, w->n_edges + 1, sizeof(bool));
+    for (uint32_t e = 0; w->error == 0 && e < w->n_edges; e++) {
+        shuffle->is_also_pointwise[e] = input_of(w, e)->is_also_pointwise;
+    }
     for (uint32_t s = 0; w->error == 0 && s < w->config->n_stages; s++) {
         const struct model_world_stage *stage = &w->stages[s];
         bool has_several = group_edges(w, stage) > 1;
@@ -82,9 +96,14 @@ static uint32_t finished_attempt(const struct model_world *w, uint32_t stage, ui
     return subtask.finished ? (uint32_t)subtask.attempt : MODEL_NONE;
 }
 
-// Whether all readers of a subtask's output have finished, under the master `since` or a later one.
+// The masters under which the readers of an output must have finished.
+struct masters {
+    uint32_t first, last;
+};
+
+// Whether all readers of a subtask's output have finished, under those masters.
 static bool is_consumed(const struct model_world *w, uint32_t output, uint32_t subtask,
-                        uint32_t since)
+                        bool is_pointwise, struct masters masters)
 {
     const struct model_world_stage *producer = &w->stages[w->edges[output].producer];
 
@@ -98,18 +117,34 @@ static bool is_consumed(const struct model_world *w, uint32_t output, uint32_t s
         if (count == 0) {
             return false;
         }
-        if (is_released_pointwise(w, output)) {
+        if (is_pointwise) {
             recoup_pointwise_consumers(producer->parallelism, count, subtask, &first, &count);
         }
         for (uint32_t i = first; i < first + count; i++) {
             uint32_t reader = finished_attempt(w, edge->consumer, i);
 
-            if (reader == MODEL_NONE || world_attempt(w, reader)->incarnation < since) {
+            if (reader == MODEL_NONE || world_attempt(w, reader)->incarnation < masters.first ||
+                world_attempt(w, reader)->incarnation > masters.last) {
                 return false;
             }
         }
     }
     return true;
+}
+
+bool shuffle_is_given_up(const struct model_world *w, uint32_t edge, uint32_t subtask,
+                         bool is_pointwise)
+{
+    const uint32_t output = w->shuffle.outputs[edge];
+    const struct masters present = {w->master.incarnation, w->master.incarnation};
+    const struct masters earlier = {0, w->master.incarnation - 1};
+    const bool adopts = w->config->options.policy[RECOUP_POLICY_OPTIONAL] != 0;
+
+    if (w->shuffle.released[output] != NULL &&
+        is_consumed(w, output, subtask, is_pointwise, present)) {
+        return true;
+    }
+    return !adopts && is_consumed(w, output, subtask, is_pointwise, earlier);
 }
 
 typedef void visit_output(struct model_world *w, uint32_t attempt, bool is_consumed,
@@ -128,7 +163,8 @@ static void visit_outputs(struct model_world *w, uint32_t since, visit_output *v
 
             // All subtasks have the same readers otherwise.
             if (i == 0 || is_released_pointwise(w, e)) {
-                consumed = is_consumed(w, e, i, since);
+                consumed = is_consumed(w, e, i, is_released_pointwise(w, e),
+                                       (struct masters){since, w->master.incarnation});
             }
             if (attempt != MODEL_NONE) {
                 visit(w, attempt, consumed, &released[i]);
@@ -150,7 +186,7 @@ void shuffle_master_dies(struct model_world *w)
     // Flink's release strategy never learns of recovered readers.
     bool counts_recovered = w->config->options.policy[RECOUP_POLICY_RELEASE_RECOVERED] != 0;
 
-    if (w->master.running && w->master.job != NULL) {
+    if ((w->master.running || w->master.terminating) && w->master.job != NULL) {
         visit_outputs(w, counts_recovered ? 0 : w->master.incarnation, note_release);
     }
 }

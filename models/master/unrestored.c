@@ -97,7 +97,7 @@ static bool is_needed(const struct model_world *w, const struct recoup_partition
         if (partition->subtask < w->stages[edge->consumer].parallelism) {
             recoup_subtask(w->master.job, edge->consumer, partition->subtask, &consumer);
         }
-        if (edge->exchange == RECOUP_POINTWISE && !consumer.finished) {
+        if (shuffle_is_forward(w, stage->out_edges[e]) && !consumer.finished) {
             return true;
         }
     }

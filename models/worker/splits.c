@@ -64,6 +64,8 @@ static void give(struct model_world *w, struct model_coordinator_state *c,
 
     if (position != MODEL_NONE)
         attempt->splits = position;
+    if (w->steps != NULL)
+        steps_splits(w, &range);
 }
 
 // --- assignment: fixed ---------------------------------------------------------------------------

@@ -85,11 +85,12 @@ void worker_occupy(struct model_world *w, uint32_t attempt)
     const struct model_worker *worker = worker_of(w, a->worker);
     uint32_t *slot = slots_of(w, a->worker) + a->slot;
 
-    SIM_ASSERT(a->state == MODEL_ATTEMPT_DEPLOYING);
+    SIM_ASSERT(a->state == MODEL_ATTEMPT_DEPLOYING || a->state == MODEL_ATTEMPT_ENDED);
     SIM_ASSERT(a->slot < w->config->cluster.slots);
     SIM_ASSERT(*slot == MODEL_NONE);
     *slot = attempt;
-    if (!worker->connected || worker->leader != a->incarnation) {
+    if (a->state == MODEL_ATTEMPT_DEPLOYING &&
+        (!worker->connected || worker->leader != a->incarnation)) {
         a->state = MODEL_ATTEMPT_ENDED;  // the order reaches nobody
         master_attempt_refused(w, attempt);
     }
@@ -161,6 +162,10 @@ static void drop(struct model_world *w, uint32_t attempt, enum model_drop_reason
     *held_bytes -= bytes < *held_bytes ? bytes : *held_bytes;
     if (why.incident != MODEL_INCIDENT_NONE) {
         incident_mark(w, attempt, why);
+    }
+    if (w->steps != NULL) {
+        steps_write(w, "%s attempt=%" PRIu32, reason == MODEL_DROP_ORDERED ? "release" : "drop",
+                    attempt);
     }
     if (w->observer != NULL) {
         observe_drop(w, attempt, reason, why.root);

@@ -22,6 +22,7 @@ static const struct signature *signature_of(enum util_output kind)
     static const struct signature signatures[] = {
         [UTIL_OUTPUT_TRACE] = {"a trace", "{\"displayTimeUnit\":\"ms\",\"traceEvents\":[\n", NULL},
         [UTIL_OUTPUT_TRAIL] = {"a trail", "recoup-trail ", NULL},
+        [UTIL_OUTPUT_STEPS] = {"the steps of a run", "recoup-steps ", NULL},
         [UTIL_OUTPUT_JUNIT] = {"a JUnit file", "<?xml ", "<testsuite name=\"recoup check\""},
         [UTIL_OUTPUT_HTML] = {"an HTML page", "<!doctype html>",
                               "<meta name=\"generator\" content=\"recoup "},

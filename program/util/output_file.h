@@ -11,6 +11,7 @@
 enum util_output {
     UTIL_OUTPUT_TRACE, // of run and explain
     UTIL_OUTPUT_TRAIL,
+    UTIL_OUTPUT_STEPS,
     UTIL_OUTPUT_JUNIT,
     UTIL_OUTPUT_CHECK_SUMMARY,
     UTIL_OUTPUT_HTML, // of report

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: bug-next-recovery
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,27 +9,29 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 9.069 KiB, requests: 23, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 9.069 KiB, requests: 23, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 9.069 KiB, requests: 23, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'Restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 8.613 KiB, requests: 23, seeds: 1, model: 19, recoup: '0.16.0'}
 scenario: 9b5dab8e394e1f86b84a1e316b9f093b
+passed-as: '2ccc73373d38462d8fe51aa656a1174b'
 scenario-file: '../../scenarios/bugs/next-recovery.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 19
+source-digest: '69ba5169e3f2cfab'
 runs:
   - seed: 1
     state: TIMEOUT
     events: 68
-    fingerprint: 5012f4fe83fd98485fa9f0c0a96767bf
+    fingerprint: bec651ccc8e673b2400996b22df3d42c
     layers:
       F1: 75485d0536a45b2205d59138c34697c3
       F2: a52f187e5eac63e644625788fc967d0e
-      F3: 2535b25a0b9a0b800f1b9d4e6556b778
+      F3: a27e9aa1ee5b232a11597d3c436b4d92
       F4: 998aafa1d240e153b70747969af2188f
-      F5: b6b01f9040eed6a79f856cc026c2bdf2
-      F6: 5249d50f68077f54eae6f6a2f2dbb8db
+      F5: c694a6dfce7b230423609c179fa48c25
+      F6: 0adccc9d3c9da5faa332404a459d393c
     spacing: 16
     points: [
-      b1dc70bf0b6f5c5a, a9837d21a083f9c4, ea48139260ab6032, 057b084bb34b2e4e]
+      b1dc70bf0b6f5c5a, a9837d21a083f9c4, ea48139246d46b9c, 057b084bd1c12e1f]
 metrics:
   events: {values: [68], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [2507020000000], better: lower, tolerance: 1%, gate: true}
@@ -48,15 +50,15 @@ metrics:
   useful: {values: [0], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [161999500000], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [12001500000], better: lower, tolerance: 1%, gate: false}
-  io-event-store-events: {values: [6], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [9287], better: lower, tolerance: 1%, gate: true}
+  io-event-store-events: {values: [5], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [8820], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [2], better: neither, tolerance: 1%, gate: false}
   io-event-store-snapshot-bytes: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-replay-bytes: {values: [9287], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [8820], better: lower, tolerance: 1%, gate: false}
   io-replay-reads: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [4], better: lower, tolerance: 1%, gate: false}

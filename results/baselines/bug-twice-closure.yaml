@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: bug-twice-closure
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,28 +9,30 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.01076 slot-h, delay: 0.9498 min, written: 22.09 KiB, requests: 27, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.01076 slot-h, delay: 0.9498 min, written: 22.09 KiB, requests: 27, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.01076 slot-h, delay: 0.9498 min, written: 22.09 KiB, requests: 27, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'Restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.01076 slot-h, delay: 0.9498 min, written: 22.09 KiB, requests: 27, seeds: 1, model: 19, recoup: '0.16.0'}
 scenario: f86daefa822773f13b070a72727763e4
+passed-as: '070c444a53b3677a4f00aa812d1c6a2c'
 scenario-file: '../../scenarios/bugs/twice-closure.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 19
+source-digest: '69ba5169e3f2cfab'
 runs:
   - seed: 1
     state: FINISHED
     events: 83
-    fingerprint: bcd92db37060e22042d7b6d8a7a7696b
+    fingerprint: cb8e4ebf66381dae67121772a39c1657
     layers:
       F1: 2b0ea1dc4a26efa6e9b26221fb9e4779
       F2: f54f6516a84c0fd845d7ef5ac4b7b1d0
-      F3: 47d70b5b7cd34e818bd960980b6a3e4f
+      F3: 9332f905fac32f2bc42f2c2dce4bd025
       F4: 4698f40650d0c4c9f850ff19fb09ba8b
-      F5: 4d4f4332d5b71a49bd7104435e3c9e4a
+      F5: 1c9341e92059a4b82b34890ffa236d8e
       F6: b16cc8003e706c5f4b7f41a895b79018
     spacing: 16
     points: [
-      083b6fbcdb825475, 053a848983d16323, ffc4a255539276dd, 6ae27cf44b2eefab,
-      45ee12c89b5e60f7]
+      083b6fbcdb825475, 053a848983d16323, ffc4a255539276dd, 6ae27cf469fc7357,
+      45ee12c8fde83c78]
 metrics:
   events: {values: [83], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [127490545534], better: lower, tolerance: 1%, gate: true}

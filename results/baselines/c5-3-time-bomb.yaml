@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: c5-3-time-bomb
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,29 +9,31 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.02222 slot-h, delay: 0.5833 min, written: 58.41 KiB, requests: 35, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.02222 slot-h, delay: 0.5833 min, written: 58.41 KiB, requests: 35, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.02222 slot-h, delay: 0.5833 min, written: 58.41 KiB, requests: 35, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'Restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.02222 slot-h, delay: 0.5833 min, written: 58.41 KiB, requests: 35, seeds: 1, model: 19, recoup: '0.16.0'}
 scenario: f721f8e9c3e3e8a44988206a0b085821
+passed-as: 'c53bdc1244a5dbcb29bfbae8bb14aec6'
 scenario-file: '../../scenarios/upstream/c5-3-time-bomb.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 19
+source-digest: '69ba5169e3f2cfab'
 runs:
   - seed: 1
     state: FINISHED
     events: 144
-    fingerprint: 20f639db2d9f6dd30a1a469e690169b5
+    fingerprint: c375781696acc166afdb2ca4efdfb26c
     layers:
       F1: fee07549d897440c7da49713765998ed
       F2: dd4e6b60add5b4445c71833d188e5e16
-      F3: 766e30ad5df939ed8e93a0557e60b368
-      F4: 742c4b377f62e14ac426efcce6d3236b
-      F5: 0a6951d4dd8abb69e916697835cd3a70
+      F3: c92a108176249384b677815f6900d417
+      F4: 2d59df7be34c4076379cb054d0356a2b
+      F5: 986f26e818da959562c1217441ca2195
       F6: 2c7ebc5c3ed202b67916c0f6789d25a8
     spacing: 16
     points: [
       1ba13481316a984f, 06fb37174ffd89e5, 348dc2c786827e62, e76a6a7286827e62,
-      12d56cc852eb202b, 83bcffe21778c2b9, cefac685099e5b2f, ac52bfd997aeb973,
-      65fb660a5658526f]
+      12d56cc852eb202b, 83bcffe216534e41, cefac6852496ed80, ac52bfd9b716907c,
+      65fb660a1bdb8e09]
 metrics:
   events: {values: [144], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [70000000000], better: lower, tolerance: 1%, gate: true}

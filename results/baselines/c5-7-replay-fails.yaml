@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: c5-7-replay-fails
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,28 +9,30 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.02083 slot-h, delay: 0.4167 min, written: 64.05 KiB, requests: 30, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.02083 slot-h, delay: 0.4167 min, written: 64.05 KiB, requests: 30, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.02083 slot-h, delay: 0.4167 min, written: 64.05 KiB, requests: 30, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'Restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.02083 slot-h, delay: 0.4167 min, written: 64.69 KiB, requests: 30, seeds: 1, model: 19, recoup: '0.16.0'}
 scenario: a14a49cc394995b77de490ac23933890
+passed-as: 'f5f40cede9a0284d13840400a142c8e4'
 scenario-file: '../../scenarios/upstream/c5-7-replay-fails.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 19
+source-digest: '69ba5169e3f2cfab'
 runs:
   - seed: 1
     state: FINISHED
     events: 112
-    fingerprint: c695e50aab2ea48606860ef094e45f6a
+    fingerprint: 134d24110caf040b55794aded9b8b9a4
     layers:
       F1: 125cfe991c9b31c33ae93ef7dceb7896
       F2: 92ea6f0a8814896afb7beff1d0749d7b
-      F3: 333b804d31ae5a8d8161f8981028d8d3
+      F3: b7b4fb09dc80c78099c34fc7344c038b
       F4: 800e6471c6a26564992d4c1e3968993f
-      F5: 21ffde0e789f74c6d5d665266e977201
-      F6: 7b1403bd7b2f466410f4583cdc82ee1f
+      F5: 9e2aeaceccf7184d8ae226c2e1d989f8
+      F6: e4fb2143f3979f5f386870edb77b806a
     spacing: 16
     points: [
-      2a87f6ee316a984f, 8a3740f09eea077b, b54babf21b6a1470, c2841b9df408bde0,
-      133dad50f408bde0, 8a7c511b0f9969d8, f46edd36182edbe0]
+      2a87f6ee316a984f, 8a3740f09eea077b, b54babf21b6a1470, c2841b9db00a4c2d,
+      133dad50b00a4c2d, 8a7c511be898e2ca, f46edd3666bf6c4f]
 metrics:
   events: {values: [112], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [60000000000], better: lower, tolerance: 1%, gate: true}
@@ -49,8 +51,8 @@ metrics:
   useful: {values: [160000000000], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [75000000000], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [35000000000], better: lower, tolerance: 1%, gate: false}
-  io-event-store-events: {values: [22], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [65592], better: lower, tolerance: 1%, gate: true}
+  io-event-store-events: {values: [23], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [66243], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [7], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [7], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: storage-full
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,21 +9,23 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 51, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 51, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 51, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'Restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 50, seeds: 1, model: 19, recoup: '0.16.0'}
 scenario: eaa0853b75558f605eb5cff20b7e063d
+passed-as: '6f08e01b658129d20d2a6a0c574d61fa'
 scenario-file: '../../scenarios/storage-full.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 19
+source-digest: '69ba5169e3f2cfab'
 runs:
   - seed: 1
     state: FINISHED
-    events: 1967
-    fingerprint: ea1f21a9ceb5c9dc9b7c3de80deefb96
+    events: 1966
+    fingerprint: c5c0faa445176001c4c5d727e6e08bd2
     layers:
-      F1: 811acb23d669b2934d79cb94cb9698a3
+      F1: 101335e7a10db01d35bb6cc18efe058a
       F2: 422d31f68b4a13f3f9a5f4e24f9d40d6
-      F3: ee12338fa07ce57f17d40b4f2f7f2a8c
+      F3: 3d1b7f485deed8eac2b039776f318e10
       F4: da3c4a5db40b7fe2329274db50063618
       F5: 86333c742cb6409f5b1e76900c795dbc
       F6: 54ed26184d4dc936bb2657d5330b8b55
@@ -31,14 +33,14 @@ runs:
     points: [
       9eebd9bc59fddb26, ad365e9b08806b09, 9bfb380b08806b09, bb889d8908806b09,
       64e360f908806b09, 802250c108806b09, a8dce7a908806b09, de32dd4d08806b09,
-      cfb8db1308806b09, 04c9467667ae74c1, a175d5c367ae74c1, f1dd974b67ae74c1,
-      df31e17b67ae74c1, 2741dd7d67ae74c1, 90c72700122bc065, 6d874e56122bc065,
-      5146a528122bc065, 79e6a8d9122bc065, 6f99e553122bc065, 35b07541122bc065,
-      d9a310dd122bc065, 3be2fc9a122bc065, fcbcb534122bc065, 525a53084ff1ae84,
-      0b18c518129974fe, ca2690f9129974fe, c4b31d81129974fe, a80acfd863855864,
-      af355647d53ebc47, 956bdb93af831c41]
+      cfb8db1308806b09, 4ce1d3a9064df172, b0b5c934064df172, 027dfd75064df172,
+      a9da8b1b064df172, 927634db064df172, 999ca00af2cdc7b9, 878e795df2cdc7b9,
+      57ee0902f2cdc7b9, ca5b04b9f2cdc7b9, d01c0a5ff2cdc7b9, 4a0549f1f2cdc7b9,
+      ca448dfaf2cdc7b9, 395860eef2cdc7b9, 9e12aa7df2cdc7b9, 1aa1f07b0365be6c,
+      43b2efb44d9cbaff, e7269b974d9cbaff, ec1265a14d9cbaff, fb43c3545e689244,
+      c116386ace1d37c5, 58dd11ff9ec8873a]
 metrics:
-  events: {values: [1967], better: neither, tolerance: 1%, gate: false}
+  events: {values: [1966], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [144479622499], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59027172037], better: lower, tolerance: 1%, gate: false}
   delay: {values: [85452450462], better: lower, tolerance: 1%, gate: true}
@@ -71,10 +73,10 @@ metrics:
   io-requests-append: {values: [20], better: lower, tolerance: 1%, gate: true}
   io-requests-flush: {values: [18], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
-  io-requests-close: {values: [4], better: lower, tolerance: 1%, gate: false}
+  io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [51], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [50], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [84037484257], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [21112426808], better: lower, tolerance: 1%, gate: true}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: storage-quota
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,21 +9,23 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.1966 slot-h, delay: 0.9786 min, written: 13080 KiB, requests: 31, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.1966 slot-h, delay: 0.9786 min, written: 13080 KiB, requests: 31, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.1966 slot-h, delay: 0.9786 min, written: 13080 KiB, requests: 31, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'Restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.1966 slot-h, delay: 0.9786 min, written: 13080 KiB, requests: 30, seeds: 1, model: 19, recoup: '0.16.0'}
 scenario: b41b6f719d5a0c65f471246a6f52bb2f
+passed-as: 'a3c9879c15463917ec49ed25215686f6'
 scenario-file: '../../scenarios/storage-quota.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 19
+source-digest: '69ba5169e3f2cfab'
 runs:
   - seed: 1
     state: FINISHED
-    events: 1389
-    fingerprint: 8a34c7e19201058b9d871f74fb66a9b2
+    events: 1387
+    fingerprint: da1e662d0cf86ba908a15b3d810117c6
     layers:
-      F1: 6faadbb7f7bea5c077b2d74c35bc7174
-      F2: 315b452a5df9e391ff558e9958cffa37
-      F3: 2583f8766bf28261494bbfe9eced1d0d
+      F1: 96fe888da44ec4c62a8880e4e15b52f5
+      F2: f75a2a3c92e1731ce3edd4c7af3f820f
+      F3: 055e515a563ff2c1a0838b6448e70d4d
       F4: 002aea881647dc439e3df1b15ad22e5b
       F5: c5a66adeca5a8dcf6edddf59a4a3fde3
       F6: ce67c148c5fbee13e8f7a8c037d6ebe3
@@ -33,10 +35,10 @@ runs:
       bb8d0aec1f61b91d, 3af530001f61b91d, 96a0738e1f61b91d, 29079e321f61b91d,
       21288ead027a63bb, 37c850d8e00227e7, ac46f24c963211b6, 346f347c8636d938,
       745542ec4f46824d, 251ca4140512d76f, c4b9558372dfe7ef, 50efec877b126120,
-      a23ed8bf5fa6b86d, 695ea61f5cb252c0, 522ea6dc7df5904c, 06768ab023e756cd,
-      266d99f523e756cd]
+      a6fc5c02275ab96f, 3a8f598c92919556, a4e69073a752b2f4, b0fac2003ef78f41,
+      6507a6103ef78f41]
 metrics:
-  events: {values: [1389], better: neither, tolerance: 1%, gate: false}
+  events: {values: [1387], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [117745045949], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59029995241], better: lower, tolerance: 1%, gate: false}
   delay: {values: [58715050708], better: lower, tolerance: 1%, gate: true}
@@ -69,10 +71,10 @@ metrics:
   io-requests-append: {values: [19], better: lower, tolerance: 1%, gate: true}
   io-requests-flush: {values: [19], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
-  io-requests-close: {values: [3], better: lower, tolerance: 1%, gate: false}
+  io-requests-close: {values: [1], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [15], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [31], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [30], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [56795474996], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [21619859519], better: lower, tolerance: 1%, gate: true}

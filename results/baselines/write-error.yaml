@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: write-error
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,75 +9,77 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.4532 slot-h, delay: 1.373 min, written: 733.7 KiB, requests: 31, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.4532 slot-h, delay: 1.373 min, written: 733.7 KiB, requests: 31, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.4532 slot-h, delay: 1.373 min, written: 733.7 KiB, requests: 31, seeds: 1, model: 18, recoup: '0.14.0'}
-scenario: a65058051d86150813478856fd2387b6
+  - {why: 'Restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.4532 slot-h, delay: 1.373 min, written: 729.8 KiB, requests: 30, seeds: 1, model: 19, recoup: '0.16.0'}
+scenario: 7d2edc86ea80c12616981b8fce61e615
+passed-as: 'f2466074ecd49ba84bae6f081792bf61'
 scenario-file: '../../scenarios/write-error.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 19
+source-digest: '69ba5169e3f2cfab'
 runs:
   - seed: 1
     state: FINISHED
-    events: 1953
-    fingerprint: 5270d0fd9649718583fa7ee4b90bd3d1
+    events: 1952
+    fingerprint: 4aab879c9c8d60785228e39216772548
     layers:
-      F1: eb3b78a62b8c18af3c9570dda9f27899
-      F2: 18bf7d0b996f4dbae014ef2edee849b5
-      F3: 6f5d4fc5121a1abb02b0a16687316b35
+      F1: d7807dab806cb00c3781e240aec3772a
+      F2: 84ff38c6f53dff62916a03136be32cac
+      F3: e76b1f6b8615a1bfc7eeffc51ff1c44a
       F4: 2ac69c621b35b1347478f0c50258a4c8
-      F5: c4ca09ef5219941b549dc4c9cdbdb064
-      F6: caa24a6f5eaf86b99cacaf4f5e997d76
+      F5: 31674ad42f49be64f271028072833144
+      F6: dd8d687c6e8945feede43bf33b19f9d1
     spacing: 64
     points: [
-      7fbdb20959fddb26, 08e7748ed607f664, 0997610dd607f664, 3885086cd607f664,
-      6535559dd607f664, 83434005d607f664, 905542f2d607f664, 2db066d1d607f664,
-      7a0136a1d607f664, edc53e7ed607f664, 4a49d1abd607f664, 98b3106ad607f664,
-      ff74c9f4d607f664, afbc013ec0e8fe7e, c52cde289bf996f5, f4bc5cac9bf996f5,
-      332aff2b9bf996f5, 6621b8809bf996f5, bb7f054a9bf996f5, e8f22f119bf996f5,
-      275ed0249bf996f5, e908e8619bf996f5, e7b01b359bf996f5, 113cd68de46e316e,
-      f3e030c2e46e316e, c503316ae46e316e, 0d81a9aae46e316e, 16d594a4c83e3b68,
-      9305ce99a968ab57, 113634dd5816a5a0]
+      7fbdb20959fddb26, ba01a7429ef72e96, 11119d389ef72e96, 4792a41c9ef72e96,
+      2c544d8c9ef72e96, 9c7a28e39ef72e96, ef59443d9ef72e96, bdefa49e9ef72e96,
+      ceaa985d9ef72e96, 99ebd6b39ef72e96, f0f5b5349ef72e96, 8eac2b1d9ef72e96,
+      2a0f723e9ef72e96, a10235418818268c, 710a2bd080da9df3, 5aadd3ac80da9df3,
+      e33b3a7280da9df3, abcf74e180da9df3, 354ff26c80da9df3, fd85892080da9df3,
+      2ea6f9ce80da9df3, 5402dd3280da9df3, a89f936a80da9df3, c36aa17a1cdd7b46,
+      0c64f2cd1cdd7b46, ca0aed8d1cdd7b46, 1cc03d9d1cdd7b46, 34eafa02936b35b6,
+      fd0381ef1fb39a73, b1d6b053b8a0e4f0]
 metrics:
-  events: {values: [1953], better: neither, tolerance: 1%, gate: false}
-  makespan: {values: [141428905810], better: lower, tolerance: 1%, gate: true}
+  events: {values: [1952], better: neither, tolerance: 1%, gate: false}
+  makespan: {values: [141428867396], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [59029995241], better: lower, tolerance: 1%, gate: false}
-  delay: {values: [82398910569], better: lower, tolerance: 1%, gate: true}
-  effective-delay: {values: [82398910569], better: lower, tolerance: 1%, gate: false}
+  delay: {values: [82398872155], better: lower, tolerance: 1%, gate: true}
+  effective-delay: {values: [82398872155], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [128], better: neither, tolerance: 1%, gate: false}
   attempts: {values: [248], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [88], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
   failovers: {values: [1], better: lower, tolerance: 1%, gate: false}
-  outage: {values: [39344078437], better: lower, tolerance: 1%, gate: true}
+  outage: {values: [39344040023], better: lower, tolerance: 1%, gate: true}
   finished-forgotten: {values: [88], better: lower, tolerance: 1%, gate: true}
   busy: {values: [3441057242554], better: lower, tolerance: 1%, gate: false}
   useful: {values: [1809429746839], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [1631627495715], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [137802251124], better: lower, tolerance: 1%, gate: false}
   io-event-store-events: {values: [131], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [751302], better: lower, tolerance: 1%, gate: true}
-  io-event-store-appends: {values: [19], better: lower, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [747274], better: lower, tolerance: 1%, gate: true}
+  io-event-store-appends: {values: [18], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [18], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [0], better: lower, tolerance: 1%, gate: false}
   io-event-store-files: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-event-store-snapshots: {values: [9], better: neither, tolerance: 1%, gate: false}
   io-event-store-snapshot-bytes: {values: [654192], better: lower, tolerance: 1%, gate: false}
-  io-replay-bytes: {values: [8056], better: lower, tolerance: 1%, gate: false}
+  io-replay-bytes: {values: [4028], better: lower, tolerance: 1%, gate: false}
   io-replay-reads: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-mkdir: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-list: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-create: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-append: {values: [19], better: lower, tolerance: 1%, gate: true}
-  io-requests-flush: {values: [19], better: lower, tolerance: 1%, gate: true}
+  io-requests-flush: {values: [18], better: lower, tolerance: 1%, gate: true}
   io-requests-sync: {values: [0], better: lower, tolerance: 1%, gate: true}
   io-requests-close: {values: [4], better: lower, tolerance: 1%, gate: false}
   io-requests-read: {values: [2], better: lower, tolerance: 1%, gate: false}
   io-requests-remove: {values: [0], better: lower, tolerance: 1%, gate: false}
-  io-server-requests: {values: [31], better: lower, tolerance: 1%, gate: true}
+  io-server-requests: {values: [30], better: lower, tolerance: 1%, gate: true}
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
-  protection-recording: {values: [60038164801], better: higher, tolerance: 1%, gate: false}
-  protection-unprotected: {values: [42061029575], better: lower, tolerance: 1%, gate: true}
+  protection-recording: {values: [60035762037], better: higher, tolerance: 1%, gate: false}
+  protection-unprotected: {values: [42063393925], better: lower, tolerance: 1%, gate: true}
   heap-needed: {values: [27411960], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [27358540], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}

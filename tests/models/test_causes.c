@@ -268,7 +268,7 @@ static void RecordingStopped(void **state)
     (void)state;
     one_after_the_other(&t, 2);
     kill_master_at(&t, 13 * SECOND);
-    store_error(&t, MODEL_STORAGE_FLUSH, 1)->count = 1;
+    store_error(&t, MODEL_STORAGE_APPEND, 1)->count = 1;
     run(&t);
     lost_one(&t, MODEL_CAUSE_RECORDING_STOPPED, 10 * SECOND);
     assert_time_ns(t.result.makespan_ns, (13 + 12 + 12) * SECOND);

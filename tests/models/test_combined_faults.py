@@ -145,7 +145,7 @@ class CombinedFaults(unittest.TestCase):
 
     def test_lost_reset_records(self):
         self.assertIn(("T9", "H9"), self.violations("power-loss-takes-reset"))
-        self.assertIn("T9", dict(self.violations("write-error-takes-reset")))
+        self.assertIn(("R1", "H2"), self.violations("write-error-takes-reset"))
 
     def test_only_resets_after_recovery(self):
         self.assertLessEqual({("R2", "H19"), ("T10", "H19")},

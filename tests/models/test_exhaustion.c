@@ -200,6 +200,9 @@ static void AFailingOperationCostsProtectionNotTheJob(void **state)
             for (uint64_t nth = 1; nth <= OPERATIONS_MAX; nth++) {
                 struct model_test t;
                 job(&t, profiles[p]);
+                // Flink repeats a failed flush, and a repeated start of a stage fails its recovery.
+                t.config.restart.kind = MODEL_RESTART_FIXED_DELAY;
+                t.config.restart.attempts = 1;
                 struct model_fault *f = at_operation(&t, (enum model_storage_op)op, nth);
                 f->kind = MODEL_FAULT_STORE_ERROR;
                 f->error = nth % 2 == 0 ? RECOUP_EIO : RECOUP_ENOSPC;

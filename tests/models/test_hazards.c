@@ -85,7 +85,7 @@ static void H1_one_error_ends_recording(void **state)
 
     (void)state;
     one_by_one(&t, 4);
-    store_fault(&t, MODEL_STORAGE_FLUSH, 1, RECOUP_EIO);
+    store_fault(&t, MODEL_STORAGE_APPEND, 1, RECOUP_EIO);
     kill_master_at(&t, 37 * SECOND);
     run(&t);
     assert_u64(found(&t, "S11", "H1"), 1);

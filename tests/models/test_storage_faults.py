@@ -103,8 +103,9 @@ class Calculated(Case):
     def test_on_selects_one_operation_of_the_event_log(self):
         self.expect(['{at: 1 s, fail: EIO, on: store.remove, for: 1 h}', CRASH], KEEPS_14)
         self.expect(['{at: 9 s, fail: EIO, on: store.append, for: 2 s}', CRASH], KEEPS_7)
-        # Flink then closes the file, which writes the buffer after all.
-        self.expect(['{at: 9 s, fail: EIO, on: store.flush, for: 2 s}', CRASH], KEEPS_14)
+        # Flink then closes the file, which writes the buffer after all, unless it fails again.
+        self.expect(['{fail: EIO, on: store.flush, nth: 2}', CRASH], KEEPS_14)
+        self.expect(['{at: 9 s, fail: EIO, on: store.flush, for: 2 s}', CRASH], KEEPS_7)
 
     def test_a_failed_listing_fails_the_job_despite_a_restart_strategy(self):
         result = self.result([CRASH, '{at: 13 s, fail: EIO, on: store.list, for: 1 min}'],

@@ -34,6 +34,7 @@ static const struct cli_option run_options[] = {
     {"db", "FILE", CLI_TEXT, false, "append the run to a SQLite file"},
     {"trail", "FILE", CLI_TEXT, false, "write hashes and a window of events for recoup diff"},
     {"trail-at", "EVENT", CLI_NUMBER(1, INT64_MAX), false, "first event of that window (1)"},
+    {"steps", "FILE", CLI_TEXT, false, "write the steps for a replay on Flink"},
     {"tie-seed", "N", CLI_NUMBER(1, INT64_MAX), false, "reorder simultaneous events, to find bugs"},
     {"store-out", "DIR", CLI_TEXT, false, "write the final event log to a new folder"},
     {"invariants", "on|off", CLI_CHOICE("on|off"), false, "check invariants (on)"},
@@ -142,6 +143,7 @@ static void read_options(struct run_command *c)
 
     single->trace_path = cli_arguments_value(c->arguments, "trace");
     single->trail_path = cli_arguments_value(c->arguments, "trail");
+    single->steps_path = cli_arguments_value(c->arguments, "steps");
     single->database_path = cli_arguments_value(c->arguments, "db");
     single->store_path = cli_arguments_value(c->arguments, "store-out");
     single->trail_at = cli_arguments_number(c->arguments, "trail-at", 1);
@@ -191,7 +193,8 @@ static int run_all(struct run_command *c)
 // Options that are about one run have no meaning for many, and the other way round.
 static int check_kind(const struct cli_arguments *arguments, bool is_many)
 {
-    static const char *const single[] = {"trace", "trail", "trail-at", "tie-seed", "store-out"};
+    static const char *const single[] = {"trace",    "trail",     "trail-at",
+                                         "tie-seed", "store-out", "steps"};
 
     for (size_t i = 0; is_many && i < sizeof(single) / sizeof(single[0]); i++) {
         if (cli_arguments_value(arguments, single[i]) != NULL) {
@@ -218,8 +221,10 @@ static int check_kind(const struct cli_arguments *arguments, bool is_many)
 
 static int run_one(const struct cli_program *program, const struct cli_arguments *arguments)
 {
-    static const struct cli_output_file files[] = {
-        {"trace", UTIL_OUTPUT_TRACE}, {"db", UTIL_OUTPUT_DATABASE}, {"trail", UTIL_OUTPUT_TRAIL}};
+    static const struct cli_output_file files[] = {{"trace", UTIL_OUTPUT_TRACE},
+                                                   {"db", UTIL_OUTPUT_DATABASE},
+                                                   {"trail", UTIL_OUTPUT_TRAIL},
+                                                   {"steps", UTIL_OUTPUT_STEPS}};
     struct run_command c = {.program = program, .arguments = arguments};
     int code = cli_load_scenario(&c.scenario, arguments);
 

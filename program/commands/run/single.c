@@ -60,6 +60,14 @@ enum run_single_status run_single_open(struct run_single *single)
         }
         single->options.trace = &single->trace.observer;
     }
+    if (single->steps_path != NULL) {
+        int error = run_steps_file_open(&single->steps, single->steps_path, (uint64_t)getpid());
+
+        if (!succeeded(single, error, single->steps_path, "the steps cannot be written")) {
+            return RUN_SINGLE_SYSTEM_ERROR;
+        }
+        single->options.steps = &single->steps.sink;
+    }
     if (single->trail_path != NULL) {
         trail_recorder_init(&single->recorder, &single->trail, TRAIL_POINTS, single->trail_at,
                             TRAIL_WINDOW);
@@ -110,6 +118,9 @@ enum run_single_status run_single_write(struct run_single *single, int64_t wall_
     enum database_status status = DATABASE_ADDED;
     bool trace = single->trace_path == NULL || write_trace(single);
     bool trail = single->trail_path == NULL || write_trail(single);
+    bool steps = single->steps_path == NULL ||
+                 succeeded(single, run_steps_file_finish(&single->steps), single->steps_path,
+                           "the steps could not be written");
     bool store = succeeded(single, run_store_export_close(&single->store), single->store_path,
                            "the event log could not be written");
 
@@ -123,7 +134,7 @@ enum run_single_status run_single_write(struct run_single *single, int64_t wall_
     if (single->database.refused) {
         return RUN_SINGLE_REJECTED;
     }
-    if (!trace || !trail || !store || status == DATABASE_FAILED) {
+    if (!trace || !trail || !steps || !store || status == DATABASE_FAILED) {
         return RUN_SINGLE_SYSTEM_ERROR;
     }
     return RUN_SINGLE_OK;
@@ -134,6 +145,7 @@ void run_single_release(struct run_single *single)
     if (single->options.trace != NULL) {
         run_trace_file_abandon(&single->trace);
     }
+    run_steps_file_release(&single->steps);
     (void)run_store_export_close(&single->store);
     trail_recorder_release(&single->recorder);
     trail_release(&single->trail);

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// One run with its output files: trace, trail, database and event log. Fill in the inputs of a
-// zeroed struct, then call open, run, write and release.
+// One run with its output files: trace, trail, steps, database and event log. Fill in the inputs of
+// a zeroed struct, then call open, run, write and release.
 #ifndef RECOUP_COMMANDS_RUN_SINGLE_H
 #define RECOUP_COMMANDS_RUN_SINGLE_H
 
+#include "commands/run/steps_file.h"
 #include "commands/run/store_export.h"
 #include "database/database.h"
 #include "experiment/run/trace_file.h"
@@ -20,7 +21,7 @@ enum run_single_status {
 
 struct run_single {
     // Inputs, all borrowed. A NULL path turns that output off.
-    const char *trace_path, *trail_path, *database_path, *store_path;
+    const char *trace_path, *trail_path, *steps_path, *database_path, *store_path;
     uint64_t trail_at; // first event of the trail's window
     void (*print_message)(const char *format, ...) __attribute__((format(printf, 1, 2)));
     struct model_run_options options; // tie seed, invariants and interruption
@@ -32,6 +33,7 @@ struct run_single {
 
     // Private.
     struct run_trace_file trace;
+    struct run_steps_file steps;
     struct database database;
     struct run_store_export store;
     struct trail_recorder recorder;

@@ -2,20 +2,9 @@
 //
 // The places at which a recovery can lose a job's rows: forward edges and overwriting publications.
 #include "loader/flink/tables.h"
+#include "models/master/edges.h"
 
 #define DEFAULT_MAX_PARALLELISM 128u
-
-// A FileSink's committer always has a forward input, whether or not the scenario says so.
-static bool is_forward_edge(const struct model_stage *producer, const struct model_stage *consumer,
-                            const struct model_input *input)
-{
-    // Another pointwise input of that stage is a rescaling one.
-    bool is_rescaled = consumer->n_inputs > 1 && producer->recorded_parallelism != 0 &&
-                       producer->recorded_parallelism != consumer->recorded_parallelism;
-    return (input->exchange == RECOUP_POINTWISE || input->is_also_pointwise) && !is_rescaled &&
-           producer->is_auto && consumer->is_auto &&
-           (consumer->is_forward || consumer->commits || consumer->is_idle_committer);
-}
 
 static uint32_t max_parallelism_of(const struct model_config *config,
                                    const struct model_stage *stage)
@@ -84,13 +73,13 @@ static void find_late_inputs(const struct model_config *config, struct model_sta
     bool has_forward = false;
     for (uint32_t k = 0; k < stage->n_inputs; k++) {
         const struct model_input *input = &stage->inputs[k];
-        has_forward = has_forward || is_forward_edge(&stages[input->stage], stage, input);
+        has_forward = has_forward || model_is_forward_edge(&stages[input->stage], stage, input);
     }
     for (uint32_t k = 0; has_forward && k < stage->n_inputs; k++) {
         const struct model_input *input = &stage->inputs[k];
         struct model_stage *producer = &stages[input->stage];
         if (input->exchange == RECOUP_ALL_TO_ALL && producer->n_inputs > 0 &&
-            !is_forward_edge(producer, stage, input)) {
+            !model_is_forward_edge(producer, stage, input)) {
             producer->is_late_input = true;
             stage->late_input_max_parallelism = max_parallelism_of(config, stage);
         }
@@ -138,7 +127,7 @@ void scenario_describe_outputs(struct scenario_loader *loader, struct model_stag
                                  "output has no effect, because '%s' has separate-outputs",
                                  producer->name);
             }
-            if (is_forward_edge(producer, stage, &stage->inputs[k])) {
+            if (model_is_forward_edge(producer, stage, &stage->inputs[k])) {
                 producer->forward_max_parallelism = max_parallelism_of(config, stage);
                 producer->forwards_rows = producer->forwards_rows || !stage->is_idle_committer;
             }

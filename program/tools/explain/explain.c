@@ -52,6 +52,16 @@ static struct explain_attempt *attempt_at(struct explain *e, uint32_t index)
     return &e->attempts[index];
 }
 
+// Keeps the longest attempt whose partition was found missing in one event.
+static void run_missed(void *context, const struct model_loss *loss)
+{
+    struct explain *e = context;
+
+    if (loss->number != e->missing.number || loss->ns > e->missing.ns) {
+        e->missing = *loss;
+    }
+}
+
 static void run_lost(void *context, const struct model_loss *loss)
 {
     struct explain *e = context;
@@ -59,8 +69,8 @@ static void run_lost(void *context, const struct model_loss *loss)
     bool is_missing = !loss->regained && (loss->cause == MODEL_CAUSE_PARTITION_RELEASED ||
                                           loss->cause == MODEL_CAUSE_PARTITION_LOST);
 
-    if (is_missing && (loss->number != e->missing.number || loss->ns > e->missing.ns)) {
-        e->missing = *loss;
+    if (is_missing) {
+        run_missed(e, loss);
     }
     attempt->loss = *loss;
     attempt->is_lost = !loss->regained;
@@ -165,6 +175,7 @@ static int watch_run(struct explain *e)
     struct model_observer observer = {.context = e,
                                       .step = run_step,
                                       .lost = run_lost,
+                                      .missed = run_missed,
                                       .struck = run_struck,
                                       .stalled = run_stalled,
                                       .dropped = run_dropped,

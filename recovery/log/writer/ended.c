@@ -232,8 +232,10 @@ void recoup__writer_io(struct recoup__store *store, int64_t now_ns, int error)
 {
     struct recoup__writer *writer = &store->writer;
     bool wrote = store->io.type == RECOUP_ACTION_APPEND && !store->io.direct;
-    bool again = error != 0 && writer->flushes_again && writer->accepting
-                 && (wrote || store->io.type == RECOUP_ACTION_FLUSH);
+    bool flush_fails = error != 0 && writer->flushes_again
+                       && (wrote || store->io.type == RECOUP_ACTION_FLUSH);
+    bool is_closing = (writer->pending & RECOUP__PENDING_CLOSE) != 0;
+    bool again = flush_fails && writer->accepting && !is_closing;
 
     RECOUP_ASSERT(!store->io.busy);
     if (again && wrote) {
@@ -264,6 +266,10 @@ void recoup__writer_io(struct recoup__store *store, int64_t now_ns, int error)
         abandoned(store, error);
         if (again) {
             flush_again(store);
+        } else if (flush_fails && is_closing) {
+            // Flink's close ends with the error of its flush, and leaves the file open.
+            recoup__writer_not_closed(store);
+            recoup__writer_forget_file(writer);
         }
     } else if (!writer->accepting && writer->file_open && writer->pending == 0) {
         abandoned(store, 0);

@@ -54,6 +54,7 @@ ROOMS = {
     'models/faults': {'models'},
     'models/checks': {'models'},
     'models/speculation': {'models'},
+    'models/steps': {'models'},
     'util/input': {'util'},
     'config/sql': {'config'},
     'loader/faults': {'loader'},

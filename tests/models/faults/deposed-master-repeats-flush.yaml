@@ -13,6 +13,6 @@ job:
     - {name: s1, duration: 1 s, parallelism: 8}
     - {name: s2, duration: 1 s, parallelism: 1}
 faults:
-  - {on: store.flush, nth: 11, fail: ETIMEDOUT}
+  - {on: store.flush, nth: 10, fail: ETIMEDOUT}
   - {when: {stage: s1, finished: 100%}, partition: master, for: 1 s}
 stop-at: 2 d

@@ -30,6 +30,6 @@ faults: [
   {at: 120.6 s, kill: master},
   {when: {stage: s0, finished: 50%}, freeze: master, for: 200 s},
   {on: store.sync, nth: 22, moment: after, kill: master},
-  {on: store.flush, nth: 1, fail: EIO, count: 5}]
+  {on: store.flush, nth: 2, fail: EIO}]
 seed: 874435
 stop-at: 2 d

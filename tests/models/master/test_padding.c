@@ -42,8 +42,12 @@ static void AnInitializationGrowsWithItsInputs(void **state)
     padded(&t);
     uint32_t scan = stage(&t, "scan", 2, constant(10 * SECOND));
     reads(&t, stage(&t, "join", 2, constant(10 * SECOND)), scan, RECOUP_ALL_TO_ALL);
+    t.config.forgets_forward_groups = true; // as Flink 1.20
     run(&t);
     assert_u64(t.result.io.bytes, 2 * FRAME + 498 + 1057 + 29 * 2 + 4 * (FRAME + 3249) + 3 * 80);
+    t.config.forgets_forward_groups = false;
+    run(&t);
+    assert_u64(t.result.io.bytes, 2 * FRAME + 498 + 1057 + 35 * 2 + 4 * (FRAME + 3249) + 3 * 80);
     world_drop(&t);
 }
 

@@ -19,7 +19,7 @@
 #include "tests/plain_memory.h"
 #include "tests/recovery/support_job.h"
 
-#define FINGERPRINT UINT64_C(0xa4e191588a706978)
+#define FINGERPRINT UINT64_C(0x09a21b1a2ab732b0)
 #define MILLISECOND (SECOND / 1000)
 #define COUNT(array) ((uint32_t)(sizeof(array) / sizeof((array)[0])))
 #define PICK(world, ...)                                                                           \

@@ -69,6 +69,7 @@ static void failed_claims_are_not_listed(void **state)
 
 // As Flink does it: the buffer is flushed once more as the file is closed, whether its bytes had
 // been written or not, and with it what it takes to be lost.
+// If that fails too, the file stays open.
 static void the_buffer_is_flushed_again(void **state)
 {
     static const struct {
@@ -84,7 +85,7 @@ static void the_buffer_is_flushed_again(void **state)
          "append events.0 74 to 2\nflush events.0\nclose events.0\n", 2},
         {{true, RECOUP_ACTION_APPEND, 1, RECOUP_EIO, true},
          "append events.0 74 to 2\n  RECOUP_EIO\nlost RECOUP_EIO\n"
-         "append events.0 74 to 2\n  RECOUP_EIO\nclose events.0\n", 0},
+         "append events.0 74 to 2\n  RECOUP_EIO\n", 0},
     };
 
     (void)state;
