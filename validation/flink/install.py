@@ -96,6 +96,13 @@ class Flink:
             f'apache-flink-libraries=={self.version}')) / 'pyflink'
 
     @functools.cached_property
+    def libraries(self) -> pathlib.Path:
+        """The distribution's lib/ without its scripts."""
+        return once(self.folder / 'libraries', lambda folder: call(
+            sys.executable, '-m', 'pip', 'install', '--no-deps', '--no-compile', '--target', folder,
+            '--python-version', '3.11', f'apache-flink-libraries=={self.version}')) / 'pyflink'
+
+    @functools.cached_property
     def s3_plugins(self) -> pathlib.Path:
         return once(self.folder / 'plugins', lambda folder: copy_jars(
             folder / 's3', f'org.apache.flink:flink-s3-fs-hadoop:{self.version}'))

@@ -13,8 +13,6 @@ import re
 import subprocess
 from typing import Any
 
-import yaml  # type: ignore[import]
-
 from simulator import Simulated, SimulationError, simulate
 
 SECONDS = {'ns': 1e-9, 'us': 1e-6, 'ms': 1e-3, 's': 1.0, 'min': 60.0, 'h': 3600.0}
@@ -133,6 +131,8 @@ def flattened(options: dict[str, Any], prefix: str = '') -> dict[str, str]:
 
 def read_yaml(path: pathlib.Path) -> Any:
     """A YAML file with every scalar as text."""
+    # Imported here because validate-flink --lockstep must work without PyYAML.
+    import yaml  # type: ignore[import]
     return yaml.load(path.read_text(encoding='utf-8'), yaml.BaseLoader)
 
 

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- SPDX-License-Identifier: GPL-3.0-or-later
-     Runs checkstyle on src/. install.py compiles it against the Flink distribution. -->
+     Runs checkstyle on src/ and lockstep/src/, which are compiled against a Flink distribution. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>recoup</groupId>
@@ -25,6 +25,10 @@
         </dependencies>
         <configuration>
           <configLocation>${project.basedir}/checkstyle.xml</configLocation>
+          <sourceDirectories>
+            <sourceDirectory>${project.basedir}/src/main/java</sourceDirectory>
+            <sourceDirectory>${project.basedir}/lockstep/src</sourceDirectory>
+          </sourceDirectories>
           <consoleOutput>true</consoleOutput>
           <failsOnError>true</failsOnError>
           <violationSeverity>warning</violationSeverity>

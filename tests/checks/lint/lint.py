@@ -143,9 +143,16 @@ def lint_javascript(root, names, _):
     return [run(['eslint', '--config', config, *names], root)]
 
 
+def find_pom(root, name):
+    folder = os.path.dirname(name)
+    while folder and not os.path.exists(os.path.join(root, folder, 'pom.xml')):
+        folder = os.path.dirname(folder)
+    return os.path.join(folder, 'pom.xml')
+
+
 def lint_java(root, names, _):
     """The pom above the files names the rules. Maven fetches checkstyle, once."""
-    poms = {os.path.join(name.split('/src/')[0], 'pom.xml') for name in names}
+    poms = {find_pom(root, name) for name in names}
     command = ['mvn', '-q', '-B', 'checkstyle:check', '-f']
     results = [run([*command, pom], root) for pom in sorted(poms)]
     if any(re.search('could not be resolved|Could not transfer', said) for _, said in results):

@@ -1,0 +1,175 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The steps of a run, what the replay on Flink's code has taught the model, and the driver of that
+replay. None of it needs Java."""
+import contextlib
+import io
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+from unittest import mock
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / 'validation' / 'flink'))
+
+import install  # noqa: E402
+from lockstep import driver, generator  # noqa: E402
+from lockstep.machine import Verdict  # noqa: E402
+
+RECOUP = pathlib.Path(os.environ['RECOUP'])
+JOB = '''version: 1
+name: job
+profile: flink-1.20
+cluster: {workers: 2, slots: 1, deploy: 0 s}
+network: {latency: 0 s}
+storage: ideal
+config:
+  execution.batch.job-recovery.enabled: true
+  restart-strategy.type: fixed-delay
+  restart-strategy.fixed-delay.attempts: 10
+  restart-strategy.fixed-delay.delay: 60 s
+job:
+  stages:
+    - {name: map, parallelism: 4, duration: 10 s}
+    - {name: reduce, parallelism: 1, duration: 10 s, inputs: [map]}
+'''
+LOSS = '--set=faults=[{at: 5 s, terminate: worker}]'
+CRASH = '--set=faults=[{at: 15 s, kill: master}]'
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.job = self.folder / 'job.yaml'
+        self.job.write_text(JOB)
+
+    def recoup(self, *options):
+        return subprocess.run([RECOUP, 'run', 'job.yaml', *options], cwd=self.folder, text=True,
+                              capture_output=True, check=False)
+
+    def steps(self, kind, *options):
+        """The time in seconds and the values of each step of that kind."""
+        self.assertIn(self.recoup('--steps=steps', *options).returncode, (0, 1))
+        lines = [line.split() for line in (self.folder / 'steps').read_text().splitlines()[1:]]
+        return [(int(line[0]) / 1e9, dict(word.split('=') for word in line[2:]))
+                for line in lines if line[1] == kind]
+
+
+class Steps(Case):
+    def test_they_change_no_result(self):
+        for fault in LOSS, CRASH:
+            self.assertEqual(self.recoup(fault, '--format=json', '--steps=steps').stdout,
+                             self.recoup(fault, '--format=json').stdout)
+
+    def test_they_are_those_of_the_run_with_faults(self):
+        crash = '--set=faults=[{at: 50%, kill: master}]'
+        self.assertEqual([at for at, _ in self.steps('crash', crash)], [15])
+        self.assertEqual([values['master'] for _, values in self.steps('start', crash)], ['1', '2'])
+        self.assertEqual(len(self.steps('end', crash)), 1)
+
+    def test_they_need_a_single_run(self):
+        done = self.recoup('--steps=steps', '--runs=2')
+        self.assertEqual(done.returncode, 2)
+        self.assertIn('--steps', done.stderr)
+
+    def test_they_replace_no_other_file(self):
+        self.assertEqual(self.recoup('--steps=job.yaml').returncode, 2)
+        self.assertEqual(self.job.read_text(), JOB)
+
+
+class Restarts(Case):
+    def first_slots(self, *options):
+        """When each subtask of `map` first got a slot."""
+        slots = reversed(self.steps('slot', LOSS, *options))
+        first = {int(values['subtask']): at for at, values in slots if values['stage'] == '0'}
+        return [first[subtask] for subtask in range(4)]
+
+    def test_producers_without_a_slot_wait_for_the_restart_delay(self):
+        self.assertGreaterEqual(min(self.first_slots()[2:]), 65)
+
+    def test_only_a_common_consumer_holds_them(self):
+        self.job.write_text(JOB.replace(', inputs: [map]', ''))
+        self.assertEqual(self.first_slots()[2], 10)
+
+    def test_the_consumer_must_have_a_parallelism(self):
+        self.job.write_text(JOB.replace('parallelism: 1', 'parallelism: auto'))
+        self.assertEqual(self.first_slots()[2], 10)
+
+    def test_hardened_does_not_hold_them(self):
+        self.assertEqual(self.first_slots('--set=profile=hardened')[2], 10)
+
+
+class FakeMachine:
+    release = '1.20.6'
+
+    def __init__(self, *verdicts):
+        self.verdicts = list(verdicts)
+
+    def replay(self, steps):
+        assert steps.read_text().startswith('recoup-steps 1\n')
+        return self.verdicts.pop(0)
+
+
+class Driver(Case):
+    SAME = Verdict('same')
+    KNOWN = Verdict('known', 'shared-output', 10**9, 'the state of the job')
+
+    def replay(self, *verdicts, accepts_known=False, **request):
+        """The exit code and the screen."""
+        request = driver.Request(RECOUP, **{'scenario': str(self.job), **request},
+                                 seeds=range(7, 7 + len(verdicts)))
+        with (contextlib.redirect_stdout(io.StringIO()) as screen,
+              mock.patch.object(install, 'BUILD', self.folder)):
+            (self.folder / 'lockstep').mkdir(exist_ok=True)
+            results = driver.replay_all(request, FakeMachine(*verdicts))
+            return driver.report(results, '1.20.6', accepts_known), screen.getvalue()
+
+    def test_only_agreement_gives_0(self):
+        for verdict, code in ((self.SAME, 0), (self.KNOWN, 1), (Verdict('different', 'log'), 1),
+                              (Verdict('error'), 1), (Verdict('unsupported', 'shuffle'), 4)):
+            self.assertEqual(self.replay(self.SAME, verdict)[0], code, verdict)
+
+    def test_accepting_known_differences_hides_no_other(self):
+        code, screen = self.replay(self.KNOWN, accepts_known=True)
+        self.assertEqual(code, 0)
+        self.assertIn('1 run had the known difference shared-output', screen)
+        self.assertEqual(self.replay(self.KNOWN, Verdict('different', 'end'),
+                                     accepts_known=True)[0], 1)
+
+    def test_the_printed_command_shows_the_run_that_differs(self):
+        for scenario in str(self.job), None:
+            screen = self.replay(self.SAME, Verdict('different', 'end'), scenario=scenario)[1]
+            self.assertIn('with seed 8', screen)
+            command = screen.partition('Show that run: recoup ')[2].splitlines()[0]
+            done = subprocess.run([RECOUP, *command.split()], capture_output=True, check=False)
+            self.assertIn(done.returncode, (0, 1), done.stderr)
+
+    def test_the_jars_must_fit_the_profile(self):
+        with self.assertRaisesRegex(RuntimeError, 'add --set profile=flink-1.20'):
+            self.replay(self.SAME, settings=('profile=flink-2.3',))
+        with self.assertRaisesRegex(RuntimeError, 'no release of Flink'):
+            self.replay(self.SAME, settings=('profile=hardened',))
+
+    def test_it_says_what_to_install(self):
+        command = [sys.executable, ROOT / 'scripts' / 'validate-flink', '--lockstep', '--recoup',
+                   RECOUP, '--flink-home', self.folder]
+        for advice in 'the folder of a Flink distribution', 'install a JDK':
+            done = subprocess.run(command, env={'PATH': '', 'PYTHONDONTWRITEBYTECODE': '1'},
+                                  text=True, capture_output=True, check=False)
+            self.assertEqual(done.returncode, 2)
+            self.assertIn(advice, done.stderr)
+            for jar in 'flink-dist.jar', 'flink-connector-files.jar':
+                (self.folder / jar).touch()
+
+    def test_generated_scenarios_run_on_each_release(self):
+        for index, release in enumerate(driver.RELEASES.values()):
+            for seed in range(10 * index, 10 * index + 10):
+                scenario = json.dumps(generator.generate(seed, release))
+                driver.simulate(RECOUP, driver.Run(seed, ('-',), scenario))
+
+
+if __name__ == '__main__':
+    unittest.main()

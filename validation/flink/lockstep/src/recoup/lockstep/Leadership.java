@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+package recoup.lockstep;
+
+import java.io.IOException;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.flink.api.common.JobStatus;
+import org.apache.flink.runtime.execution.ExecutionState;
+import org.apache.flink.runtime.executiongraph.Execution;
+import org.apache.flink.runtime.executiongraph.ExecutionJobVertex;
+import org.apache.flink.runtime.executiongraph.ExecutionVertex;
+import org.apache.flink.runtime.executiongraph.IntermediateResult;
+import org.apache.flink.runtime.io.network.partition.PartitionNotFoundException;
+import org.apache.flink.runtime.io.network.partition.ResultPartitionID;
+import org.apache.flink.runtime.source.event.ReaderRegistrationEvent;
+import org.apache.flink.util.FlinkException;
+import recoup.lockstep.Difference.Topic;
+
+/** The steps of one JobManager, from its start until its crash or the end of the run. */
+final class Leadership {
+    private final Job job;
+    private final Script script;
+    private final TaskManagers taskManagers;
+    private final JobManager flink;
+    private final Expectation recoup;
+    private final Readers readers;
+    private final Map<Attempt, Long> cancellations = new IdentityHashMap<>(); // confirmed when
+    private long pausedUntilNs = -1;
+    private boolean hasScheduled;
+    private boolean isStopping;
+    private boolean isSuspended;
+
+    Leadership(Job job, Script script, TaskManagers taskManagers, EventLog log) throws Exception {
+        this.job = job;
+        this.script = script;
+        this.taskManagers = taskManagers;
+        flink = new JobManager(job, script, taskManagers, log);
+        recoup = new Expectation(job);
+        readers = new Readers(job, flink);
+        flink.scheduler().startScheduling();
+        flink.settle();
+    }
+
+    /** Does what has become due since the last step. */
+    void advance() throws FlinkException {
+        long nowNs = script.nowNs();
+        flink.log().flushUntil(nowNs - 1);
+        readers.requestUntil(nowNs);
+        if (nowNs > pausedUntilNs) {
+            flink.reports().expireUntil(nowNs - 1);
+        }
+        flink.settle();
+    }
+
+    void take(Step step) throws Exception {
+        switch (step.kind()) {
+            case "parallelism", "state", "pool" -> recoup.update(step);
+            case "event", "event-length", "write", "written", "log-stopped" ->
+                    flink.log().expect(step);
+            case "restart" -> flink.restarts().expect(step);
+            case "check" -> check(step.text("phase"));
+            case "output" -> recoup.compareOutput(flink, taskManagers.attempts(), step);
+            default -> {
+                if (step.values().containsKey("attempt")) {
+                    takeForAttempt(step);
+                } else {
+                    takeForJob(step);
+                }
+                flink.settle();
+            }
+        }
+    }
+
+    private void takeForJob(Step step) {
+        switch (step.kind()) {
+            case "log-open" -> flink.log().opened(step.timeNs(), step.timeNs());
+            case "timer" -> {
+                flink.log().flushUntil(step.timeNs());
+                flink.reports().expireUntil(step.timeNs());
+            }
+            case "report" -> flink.reports().receive(step.index("worker"));
+            case "report-race" -> flink.reports().corrupt(step);
+            case "worker-lost" -> flink.forgetPartitionsOf(
+                    taskManagers.location(step.index("worker")).getResourceID());
+            case "global-failure" ->
+                    flink.scheduler().handleGlobalFailure(new FlinkException("a global failure"));
+            case "cancels-confirmed" -> confirmCancellations();
+            case "restart-timer" -> flink.restarts().runUntil(step.timeNs());
+            case "pause" -> pausedUntilNs = step.number("until");
+            case "suspended-first" -> isSuspended = true;
+            case "stop" -> {
+                isStopping = true;
+                flink.scheduler().closeAsync();
+            }
+            default -> throw new IllegalArgumentException("unknown step: " + step.kind());
+        }
+    }
+
+    private void takeForAttempt(Step step) throws FlinkException {
+        Attempt attempt = taskManagers.attempt(step);
+        switch (step.kind()) {
+            case "slot" -> deploy(step);
+            case "run" -> run(attempt);
+            case "splits" -> {
+                readers.add(attempt, step);
+                readers.requestUntil(step.timeNs());
+            }
+            case "finish" -> {
+                requireState(attempt.stage(), attempt.execution().getVertex(), "active");
+                flink.report(attempt, ExecutionState.FINISHED, null, taskManagers.produce(step));
+            }
+            case "fail" -> flink.fail(attempt);
+            case "miss" ->
+                    flink.report(attempt, ExecutionState.FAILED, missing(attempt, step), null);
+            case "slot-lost" -> attempt.slot().release(new IOException("the TaskManager is lost"));
+            case "cancel" -> cancellations.put(attempt, step.number("confirmed"));
+            default -> throw new IllegalArgumentException("unknown step: " + step.kind());
+        }
+    }
+
+    private void requireState(int stage, ExecutionVertex subtask, String expected) {
+        String state = flink.state(subtask);
+        Difference.require(state.equals("restarting") ? Topic.FAILURES : Topic.SCHEDULING,
+                job.name(stage, subtask.getParallelSubtaskIndex()), state, expected);
+    }
+
+    private void deploy(Step step) {
+        int stage = step.index("stage");
+        ExecutionJobVertex vertex = flink.vertex(stage);
+        if (!vertex.isInitialized() || step.index("subtask") >= vertex.getParallelism()) {
+            throw new Difference(Topic.SCHEDULING, job.name(stage, step.index("subtask")),
+                    "not created", "ready");
+        }
+        ExecutionVertex subtask = vertex.getTaskVertices()[step.index("subtask")];
+        requireState(stage, subtask, "ready");
+        Execution execution = subtask.getCurrentExecutionAttempt();
+        if (step.flag("lacks-input")) {
+            flink.withhold(execution, taskManagers.assign(step, execution));
+        } else {
+            flink.offer(execution, taskManagers.assign(step, execution));
+        }
+    }
+
+    private void run(Attempt attempt) throws FlinkException {
+        if (!attempt.is(ExecutionState.DEPLOYING) || isStopping) {
+            return; // the order to cancel it is on its way
+        }
+        flink.report(attempt, ExecutionState.INITIALIZING, null, null);
+        flink.report(attempt, ExecutionState.RUNNING, null, null);
+        if (job.splits(attempt.stage()) > 0) {
+            flink.send(attempt, new ReaderRegistrationEvent(attempt.subtask(), "host"));
+        }
+    }
+
+    /** The exception of a reader that does not find the output of a producer. */
+    private PartitionNotFoundException missing(Attempt reader, Step step) {
+        ExecutionVertex producer =
+                flink.vertex(step.index("stage")).getTaskVertices()[step.index("subtask")];
+        for (IntermediateResult input : reader.execution().getVertex().getJobVertex().getInputs()) {
+            if (input.getProducer() == producer.getJobVertex()) {
+                return new PartitionNotFoundException(new ResultPartitionID(
+                        input.getPartitions()[step.index("subtask")].getPartitionId(),
+                        producer.getCurrentExecutionAttempt().getAttemptId()));
+            }
+        }
+        throw new IllegalArgumentException("the attempt does not read that stage");
+    }
+
+    private void confirmCancellations() {
+        List<Attempt> confirmed = cancellations.keySet().stream()
+                .filter(attempt -> cancellations.get(attempt) <= script.nowNs()).toList();
+        for (Attempt attempt : confirmed) {
+            cancellations.remove(attempt);
+            flink.report(attempt, ExecutionState.CANCELED, null, null);
+        }
+    }
+
+    private void check(String phase) {
+        if (isSuspended) {
+            return;
+        }
+        JobStatus status = flink.scheduler().requestJobStatus();
+        Difference.require(Topic.RECOVERY, "the wait for the TaskManagers",
+                status == JobStatus.RECONCILING ? "goes on" : "is over",
+                phase.equals("recovering") ? "goes on" : "is over");
+        flink.restarts().compare(status);
+        if (phase.equals("starting-over")) {
+            taskManagers.recoveryFails();
+        }
+        if (!phase.equals("running")) {
+            return;
+        }
+        recoup.compareSubtasks(flink, !hasScheduled);
+        taskManagers.compare(hasScheduled ? Topic.FAILURES : Topic.RECOVERY);
+        recoup.compareSplits(flink, readers);
+        flink.log().compareEvents();
+        flink.log().compareWrites(script.nowNs() <= pausedUntilNs);
+        hasScheduled = true;
+    }
+
+    /** Whether the JobManager is losing a race, whose outcome its scheduler does not decide. */
+    boolean isSuspended() {
+        return isSuspended;
+    }
+
+    /** Adds the cause to a difference, if Flink's state shows one. */
+    RuntimeException explain(Difference difference) {
+        return isSuspended ? new Unsupported("race")
+                : Causes.explain(difference, flink.scheduler().getExecutionGraph(), !hasScheduled);
+    }
+
+    boolean hasFinishedJob() {
+        return flink.scheduler().requestJobStatus() == JobStatus.FINISHED;
+    }
+
+    void crash() {
+        if (!isSuspended) {
+            flink.log().compareWrites(script.nowNs() <= pausedUntilNs || !hasScheduled);
+        }
+        // A deposed JobManager may still write its buffer. The steps say whether that is found.
+        flink.log().flush();
+    }
+
+    /** A failure or a hang follows from the restarts and states, which were compared. */
+    void end(Step end) {
+        if (end.text("state").equals("FINISHED") && !hasFinishedJob()) {
+            throw new Difference(Topic.END, "the job", "unfinished", "finished");
+        }
+        if (hasFinishedJob() && !end.flag("complete")) {
+            throw new Difference(Topic.END, "the job", "finished", "unfinished");
+        }
+    }
+}
