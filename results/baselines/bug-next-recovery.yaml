@@ -9,14 +9,14 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 9.069 KiB, requests: 23, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 9.069 KiB, requests: 23, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 9.069 KiB, requests: 23, seeds: 1, model: 18, recoup: '0.14.0'}
-  - {why: 'Restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 8.613 KiB, requests: 23, seeds: 1, model: 19, recoup: '0.16.0'}
+  - {why: 'Model 20: restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 8.613 KiB, requests: 23, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 9b5dab8e394e1f86b84a1e316b9f093b
-passed-as: '2ccc73373d38462d8fe51aa656a1174b'
+passed-as: 'dbfefe0b0219e1f4b5c33f719a2a1fdf'
 scenario-file: '../../scenarios/bugs/next-recovery.yaml'
 not-simulated: []
 recoup: '0.16.0'
-model: 19
-source-digest: '69ba5169e3f2cfab'
+model: 20
+source-digest: 'fa7b9df453e1124f'
 runs:
   - seed: 1
     state: TIMEOUT

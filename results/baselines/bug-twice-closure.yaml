@@ -9,14 +9,14 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.01076 slot-h, delay: 0.9498 min, written: 22.09 KiB, requests: 27, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.01076 slot-h, delay: 0.9498 min, written: 22.09 KiB, requests: 27, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.01076 slot-h, delay: 0.9498 min, written: 22.09 KiB, requests: 27, seeds: 1, model: 18, recoup: '0.14.0'}
-  - {why: 'Restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.01076 slot-h, delay: 0.9498 min, written: 22.09 KiB, requests: 27, seeds: 1, model: 19, recoup: '0.16.0'}
+  - {why: 'Model 20: restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.01076 slot-h, delay: 0.9498 min, written: 22.09 KiB, requests: 27, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: f86daefa822773f13b070a72727763e4
-passed-as: '070c444a53b3677a4f00aa812d1c6a2c'
+passed-as: 'bcbaf2fae0e7644bdb3d1b28b1df8295'
 scenario-file: '../../scenarios/bugs/twice-closure.yaml'
 not-simulated: []
 recoup: '0.16.0'
-model: 19
-source-digest: '69ba5169e3f2cfab'
+model: 20
+source-digest: 'fa7b9df453e1124f'
 runs:
   - seed: 1
     state: FINISHED

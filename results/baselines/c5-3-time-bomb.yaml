@@ -9,14 +9,14 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.02222 slot-h, delay: 0.5833 min, written: 58.41 KiB, requests: 35, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.02222 slot-h, delay: 0.5833 min, written: 58.41 KiB, requests: 35, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.02222 slot-h, delay: 0.5833 min, written: 58.41 KiB, requests: 35, seeds: 1, model: 18, recoup: '0.14.0'}
-  - {why: 'Restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.02222 slot-h, delay: 0.5833 min, written: 58.41 KiB, requests: 35, seeds: 1, model: 19, recoup: '0.16.0'}
+  - {why: 'Model 20: restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.02222 slot-h, delay: 0.5833 min, written: 58.41 KiB, requests: 35, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: f721f8e9c3e3e8a44988206a0b085821
-passed-as: 'c53bdc1244a5dbcb29bfbae8bb14aec6'
+passed-as: '3af19c6268d52fa938fd62339da9a59e'
 scenario-file: '../../scenarios/upstream/c5-3-time-bomb.yaml'
 not-simulated: []
 recoup: '0.16.0'
-model: 19
-source-digest: '69ba5169e3f2cfab'
+model: 20
+source-digest: 'fa7b9df453e1124f'
 runs:
   - seed: 1
     state: FINISHED

@@ -9,14 +9,14 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.02083 slot-h, delay: 0.4167 min, written: 64.05 KiB, requests: 30, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.02083 slot-h, delay: 0.4167 min, written: 64.05 KiB, requests: 30, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.02083 slot-h, delay: 0.4167 min, written: 64.05 KiB, requests: 30, seeds: 1, model: 18, recoup: '0.14.0'}
-  - {why: 'Restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.02083 slot-h, delay: 0.4167 min, written: 64.69 KiB, requests: 30, seeds: 1, model: 19, recoup: '0.16.0'}
+  - {why: 'Model 20: restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.02083 slot-h, delay: 0.4167 min, written: 64.69 KiB, requests: 30, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: a14a49cc394995b77de490ac23933890
-passed-as: 'f5f40cede9a0284d13840400a142c8e4'
+passed-as: 'ec4af231061b78d6160140f088a0ca35'
 scenario-file: '../../scenarios/upstream/c5-7-replay-fails.yaml'
 not-simulated: []
 recoup: '0.16.0'
-model: 19
-source-digest: '69ba5169e3f2cfab'
+model: 20
+source-digest: 'fa7b9df453e1124f'
 runs:
   - seed: 1
     state: FINISHED

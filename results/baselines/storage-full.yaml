@@ -9,14 +9,14 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 51, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 51, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 51, seeds: 1, model: 18, recoup: '0.14.0'}
-  - {why: 'Restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 50, seeds: 1, model: 19, recoup: '0.16.0'}
+  - {why: 'Model 20: restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 50, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: eaa0853b75558f605eb5cff20b7e063d
-passed-as: '6f08e01b658129d20d2a6a0c574d61fa'
+passed-as: '88d35c47d7009bdaafb2089a10086295'
 scenario-file: '../../scenarios/storage-full.yaml'
 not-simulated: []
 recoup: '0.16.0'
-model: 19
-source-digest: '69ba5169e3f2cfab'
+model: 20
+source-digest: 'fa7b9df453e1124f'
 runs:
   - seed: 1
     state: FINISHED

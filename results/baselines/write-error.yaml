@@ -9,14 +9,14 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.4532 slot-h, delay: 1.373 min, written: 733.7 KiB, requests: 31, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.4532 slot-h, delay: 1.373 min, written: 733.7 KiB, requests: 31, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.4532 slot-h, delay: 1.373 min, written: 733.7 KiB, requests: 31, seeds: 1, model: 18, recoup: '0.14.0'}
-  - {why: 'Restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.4532 slot-h, delay: 1.373 min, written: 729.8 KiB, requests: 30, seeds: 1, model: 19, recoup: '0.16.0'}
+  - {why: 'Model 20: restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.4532 slot-h, delay: 1.373 min, written: 729.8 KiB, requests: 30, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 7d2edc86ea80c12616981b8fce61e615
-passed-as: 'f2466074ecd49ba84bae6f081792bf61'
+passed-as: '2495728fcd5b64371c2ce53bb3ad9cd5'
 scenario-file: '../../scenarios/write-error.yaml'
 not-simulated: []
 recoup: '0.16.0'
-model: 19
-source-digest: '69ba5169e3f2cfab'
+model: 20
+source-digest: 'fa7b9df453e1124f'
 runs:
   - seed: 1
     state: FINISHED
