@@ -126,6 +126,7 @@ struct model_auto_parallelism { // execution.batch.adaptive.auto-parallelism.*
 };
 
 struct model_speculation { // execution.batch.speculative.* and slow-task-detector.*
+    bool is_in_session;    // so the first JobMaster starts quickly, in a JVM that has run others
     bool enabled;
     uint32_t attempts_max; // of a subtask at once
     int64_t block_ns;
@@ -366,6 +367,8 @@ struct model_timeouts {
     int64_t connect_timeout_ns, tcp_timeout_ns;
     int64_t store_stop_ns; // for which a stopped job event store still writes its queued events
     int64_t shutdown_ns;   // from SIGTERM until Flink halts the JVM
+    int64_t slot_idle_ns;  // for which the job keeps a free slot
+    int64_t slot_request_ns; // for which a job without any slot waits for one
 };
 
 enum model_restart_kind {
@@ -552,6 +555,7 @@ struct model_config {
     // Flink 2.x without job recovery creates a vertex only after all its producers have finished.
     bool creates_stages_late;
     bool overwrites;         // a publication first deletes the table's files
+    bool forbids_speculation; // a source fails the job under it, which `rejection` then says
     bool caches_result;      // with DataStream.cache(); not simulated
     bool knows_overwrites;   // the scenario or a script says whether it does; not simulated
     int64_t publish_ns;      // from the end of the last subtask to the end of the job

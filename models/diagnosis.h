@@ -55,6 +55,7 @@
     X(RESUBMITTED, "RESUBMITTED", true)                                                            \
     X(SPECULATION_HANG, "SPECULATION-HANG", true)                                                  \
     X(SHUFFLE_TIER, "SHUFFLE-TIER", true)                                                          \
+    X(SPECULATION_SOURCE, "SPECULATION-SOURCE", true)                                              \
     X(WORKER_RESTART, "cluster.restart", false)                                                    \
     X(STOP_AT, "stop-at", false)                                                                   \
     X(EVENTS_MAX, "events-max", false)
@@ -110,6 +111,7 @@ enum model_root_cause {
     X(TRANSACTION_EXPIRED, "transaction-expired")                                                  \
     X(RESUBMISSION_APPENDED, "resubmission-appended")                                              \
     X(RESTARTED_ENDLESSLY, "restarted-endlessly")                                                  \
+    X(SLOTS_REFUSED, "slots-refused")                                                              \
     X(OPERATOR_RESUBMITTED, "operator-resubmitted")
 
 enum model_incident {

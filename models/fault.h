@@ -19,6 +19,7 @@ struct model_world;
 
 struct model_fault_state {
     bool fired;
+    bool has_slowed; // a slowdown has met an attempt
     bool spent;    // progress: it has been triggered, whether or not it found its target
     int64_t at_ns; // when it first struck; until then when it first missed
     uint64_t times;

@@ -94,6 +94,7 @@ static const struct kind_row kinds[MODEL_EVENT_KINDS] = {
     [MODEL_EVENT_SUSPECT] = {"SUSPECT", "the attempt will soon count as slow", ATTEMPT},
     [MODEL_EVENT_SLOW_CHECK] = {"SLOW_CHECK", "the JobManager looks for slow attempts", OTHER},
     [MODEL_EVENT_BLOCK_END] = {"BLOCK_END", "the block of a slow node may expire", OTHER},
+    [MODEL_EVENT_SLOT_TIMEOUT] = {"SLOT_TIMEOUT", "the job's slot requests time out", OTHER},
     [MODEL_EVENT_SAVE] = {"SAVE", "the simulation state is saved", OTHER},
     [MODEL_EVENT_INPUT_MISSING] = {"INPUT_MISSING", "the attempt's request for an input times out",
                                    ATTEMPT},

@@ -23,6 +23,11 @@ enum model_track {
     MODEL_TRACK_WORKER = 1000 /* + worker */
 };
 
+// The names of the instants on the track of a worker.
+#define MODEL_TRACE_SLOW "slow" // its argument is when the slowdown ends
+#define MODEL_TRACE_BLOCKED "blocked"
+#define MODEL_TRACE_UNBLOCKED "unblocked"
+
 enum model_invariants { MODEL_INVARIANTS_ON, MODEL_INVARIANTS_OFF };
 
 struct model_run_options {
@@ -96,5 +101,7 @@ struct model_run_options model_run_again(const struct model_config *config,
 // Whether the time of a fault depends on the fault-free makespan, as a share of it or through a
 // weighted start.
 bool model_needs_makespan(const struct model_config *config);
+// Whether a run can differ from its twin: it has faults, or its first master can lose a timer.
+bool model_differs_from_twin(const struct model_config *config);
 
 #endif

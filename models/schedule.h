@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "models/bitset.h"
+#include "models/master/placement.h"
 
 struct model_world;
 
@@ -18,6 +19,7 @@ struct model_schedule {
     struct model_bitset free_workers; // workers that have a free slot which the master may use
     uint64_t *free_slots;             // words_per_worker words a worker; bit set: free
     uint32_t words_per_worker;
+    struct model_slot_pool pool;
     bool has_taken_back; // a finished subtask, since the last schedule_recompute
 };
 
@@ -26,6 +28,8 @@ void schedule_worker_usable(struct model_world *w,
                             uint32_t worker); // all its unoccupied slots may be used
 void schedule_worker_gone(struct model_world *w, uint32_t worker); // none may be used
 void schedule_slot_free(struct model_world *w, uint32_t worker, uint32_t slot);
+// Whether the master may use this slot.
+bool schedule_is_slot_free(const struct model_world *w, uint32_t worker, uint32_t slot);
 void schedule_clear(struct model_world *w); // a new master knows of nothing
 // With hybrid shuffle, Flink 1.20 waits until this JobManager has scheduled each producer. It never
 // schedules a recovered one. Counts those among `count` subtasks.

@@ -32,6 +32,13 @@
 
 struct model_world;
 
+struct model_slowdown {
+    int64_t until_ns;
+    int64_t factor_nano; // on the time that any work takes until then
+    uint32_t fault;
+    struct model_slowdown *next;
+};
+
 struct model_worker {
     bool alive;
     bool connected;  // believes to be connected to `leader`
@@ -68,8 +75,7 @@ struct model_worker {
     bool has_read;         // this process has connections to the other workers,
     int64_t first_read_ns; // since then
     int64_t connection_tried_ns, connection_fails_ns; // its last connection to a vanished host
-    int64_t slow_until_ns;    // attempts that start before then take longer,
-    int64_t slow_factor_nano; // by this factor
+    struct model_slowdown *slowdowns;                 // of its host; some may have ended
     struct model_diagnosis disruption; // why it last died, or it and its master gave each other up
 };
 
@@ -122,11 +128,10 @@ void worker_back(struct model_world *w, uint32_t worker); // event: a new proces
 // much longer, and what reaches it waits.
 void worker_freeze(struct model_world *w, uint32_t worker, int64_t lasts_ns);
 void worker_thaw(struct model_world *w, uint32_t worker); // it goes on
-// Attempts that start on its host in this time take longer, also after the process is replaced.
-void worker_slow_down(struct model_world *w, uint32_t worker, int64_t factor_nano,
-                      int64_t lasts_ns);
-// The time that such an attempt needs for work of `ns`.
-int64_t worker_slowed_ns(const struct model_world *w, uint32_t worker, int64_t ns);
+// The fault slows down all attempts on its host for this time, also after the process is replaced.
+void worker_slow_down(struct model_world *w, uint32_t index, uint32_t fault, int64_t lasts_ns);
+// The time that an attempt on it needs for work that begins at `from_ns`, which is not in the past.
+int64_t worker_slowed_ns(struct model_world *w, uint32_t index, int64_t from_ns, int64_t work_ns);
 // An event for a frozen worker: true if it was put off until the worker goes on.
 bool worker_puts_off(struct model_world *w, const struct sim_event *event);
 

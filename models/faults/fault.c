@@ -613,7 +613,7 @@ static void strike_worker(struct model_world *w, uint32_t fault, uint32_t worker
         worker_freeze(w, worker, length_ns(w, fault, f->lasts_ns));
         return;
     case MODEL_FAULT_SLOW:
-        worker_slow_down(w, worker, f->factor_nano, length_ns(w, fault, f->lasts_ns));
+        worker_slow_down(w, worker, fault, length_ns(w, fault, f->lasts_ns));
         return;
     case MODEL_FAULT_STORE_ERROR:
     case MODEL_FAULT_PARTITION:
@@ -1086,12 +1086,16 @@ void faults_finish(struct model_world *w, struct model_result *result)
         const struct model_fault_state *s = state_of(w, i);
 
         SIM_ASSERT(s->fired == (s->times > 0));
+        // A slowdown that meets no attempt tests nothing.
+        const bool slows_worker = fault_of(w, i)->kind == MODEL_FAULT_SLOW &&
+                                  fault_of(w, i)->process == MODEL_PROCESS_WORKER;
+        const uint64_t idle = slows_worker && !s->has_slowed ? s->times : 0;
         result->fired[i] = (struct model_fired){.fault = i,
-                                                .fired = s->fired,
-                                                .missed = s->misses > 0 && !s->fired,
+                                                .fired = s->times > idle,
+                                                .missed = s->misses + idle > 0 && s->times == idle,
                                                 .at_ns = s->at_ns,
-                                                .times = s->times,
-                                                .misses = s->misses,
+                                                .times = s->times - idle,
+                                                .misses = s->misses + idle,
                                                 .worker = s->worker};
         memcpy(result->fired[i].hits, s->hits, sizeof(s->hits));
         result->history.failures += fault_of(w, i)->is_recorded ? s->times : 0;

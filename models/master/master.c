@@ -377,9 +377,10 @@ bool master_puts_off(struct model_world *w, const struct sim_event *event)
         (event->kind == MODEL_EVENT_GRACE_END && event->entity != MODEL_GRACE_IGNORED) ||
         (event->kind == MODEL_EVENT_STEPS_DOWN && event->arg == 1) ||
         event->kind == MODEL_EVENT_SLOW_CHECK || event->kind == MODEL_EVENT_BLOCK_END ||
-        event->kind == MODEL_EVENT_MASTER_START || event->kind == MODEL_EVENT_RESULT_RETRY ||
-        event->kind == MODEL_EVENT_SPLIT_REQUEST || event->kind == MODEL_EVENT_WORKER_REGISTER ||
-        event->kind == MODEL_EVENT_WORKER_REPORT || event->kind == MODEL_EVENT_WORKER_GOODBYE ||
+        event->kind == MODEL_EVENT_SLOT_TIMEOUT || event->kind == MODEL_EVENT_MASTER_START ||
+        event->kind == MODEL_EVENT_RESULT_RETRY || event->kind == MODEL_EVENT_SPLIT_REQUEST ||
+        event->kind == MODEL_EVENT_WORKER_REGISTER || event->kind == MODEL_EVENT_WORKER_REPORT ||
+        event->kind == MODEL_EVENT_WORKER_GOODBYE ||
         event->kind == MODEL_EVENT_WORKER_DEAD_NOTICED || event->kind == MODEL_EVENT_PUBLISHED;
 
     SIM_ASSERT(m->alive);

@@ -19,16 +19,21 @@ int schedule_init(struct model_world *w)
     s->words_per_worker = (w->config->cluster.slots + 63u) / 64u;
     s->free_slots = world_alloc(w, (size_t)workers * s->words_per_worker, sizeof(uint64_t));
     if (s->free_slots == NULL || bitset_init(&s->free_workers, w->arena, workers) != 0 ||
-        bitset_init(&s->ready, w->arena, w->n_subtasks) != 0)
+        bitset_init(&s->ready, w->arena, w->n_subtasks) != 0 || placement_init(w) != 0)
         return SIM_ENOMEM;
     SIM_ASSERT(s->ready.size == w->n_subtasks);
     return 0;
 }
 
-static uint64_t *slots_of(struct model_world *w, uint32_t worker)
+static uint64_t *slots_of(const struct model_world *w, uint32_t worker)
 {
     SIM_DEBUG_ASSERT(worker < w->config->cluster.workers);
     return w->schedule.free_slots + (size_t)worker * w->schedule.words_per_worker;
+}
+
+bool schedule_is_slot_free(const struct model_world *w, uint32_t worker, uint32_t slot)
+{
+    return (slots_of(w, worker)[slot / 64u] >> (slot % 64u) & 1u) != 0;
 }
 
 static bool any_slot_free(struct model_world *w, uint32_t worker)
@@ -64,6 +69,7 @@ void schedule_worker_gone(struct model_world *w, uint32_t worker)
     SIM_ASSERT(worker < w->config->cluster.workers);
     memset(slots_of(w, worker), 0, w->schedule.words_per_worker * sizeof(uint64_t));
     bitset_remove(&w->schedule.free_workers, worker);
+    placement_release(w, worker, 1);
     SIM_DEBUG_ASSERT(!any_slot_free(w, worker));
 }
 
@@ -72,24 +78,26 @@ void schedule_slot_free(struct model_world *w, uint32_t worker, uint32_t slot)
     SIM_ASSERT(slot < w->config->cluster.slots);
     if (w->workers.list[worker].registered != w->master.incarnation || is_blocked(w, worker))
         return;
-    SIM_ASSERT((slots_of(w, worker)[slot / 64u] >> (slot % 64u) & 1u) == 0);
+    SIM_ASSERT(!schedule_is_slot_free(w, worker, slot));
+    placement_keep(w, worker, slot);
     slots_of(w, worker)[slot / 64u] |= UINT64_C(1) << (slot % 64u);
     bitset_add(&w->schedule.free_workers, worker);
 }
 
-static uint32_t take_slot(struct model_world *w, uint32_t worker)
+static uint32_t take_slot(struct model_world *w, struct model_slot place)
 {
-    uint64_t *words = slots_of(w, worker);
-    uint32_t i = 0;
+    uint64_t *words = slots_of(w, place.worker);
+    uint32_t i = place.slot != MODEL_NONE ? place.slot / 64u : 0;
 
     while (i < w->schedule.words_per_worker && words[i] == 0)
         i++;
     SIM_ALWAYS(i < w->schedule.words_per_worker);
-    uint32_t slot = i * 64u + (uint32_t)__builtin_ctzll(words[i]);
-    SIM_ASSERT(slot < w->config->cluster.slots);
-    words[i] &= words[i] - 1;
-    if (words[i] == 0 && !any_slot_free(w, worker))
-        bitset_remove(&w->schedule.free_workers, worker);
+    uint32_t slot =
+        place.slot != MODEL_NONE ? place.slot : i * 64u + (uint32_t)__builtin_ctzll(words[i]);
+    SIM_ASSERT(slot < w->config->cluster.slots && schedule_is_slot_free(w, place.worker, slot));
+    words[i] &= ~(UINT64_C(1) << (slot % 64u));
+    if (words[i] == 0 && !any_slot_free(w, place.worker))
+        bitset_remove(&w->schedule.free_workers, place.worker);
     return slot;
 }
 
@@ -101,6 +109,7 @@ void schedule_clear(struct model_world *w)
     bitset_clear(&s->free_workers);
     memset(s->free_slots, 0,
            (size_t)w->config->cluster.workers * s->words_per_worker * sizeof(uint64_t));
+    placement_release(w, 0, w->config->cluster.workers);
     if (w->config->speculation.enabled) {
         bitset_clear(&w->speculation.wanted);
         blocks_clear(w);
@@ -320,8 +329,10 @@ uint64_t schedule_stored_bytes(struct model_world *w, const struct model_attempt
     return bytes;
 }
 
-static void deploy(struct model_world *w, uint32_t gid, uint32_t worker)
+static void deploy(struct model_world *w, uint32_t gid)
 {
+    const struct model_slot place = placement_choose(w, gid);
+    const uint32_t worker = place.worker;
     struct model_subtask *subtask = &w->subtasks[gid];
     struct model_attempt *attempt = sim_chunks_push_uncleared(&w->attempts);
     const bool is_copy = subtask->state == MODEL_SUBTASK_ACTIVE;
@@ -336,7 +347,7 @@ static void deploy(struct model_world *w, uint32_t gid, uint32_t worker)
                                       .worker = worker,
                                       .incarnation = w->master.incarnation,
                                       .splits = MODEL_NONE,
-                                      .slot = (uint16_t)take_slot(w, worker),
+                                      .slot = (uint16_t)take_slot(w, place),
                                       .stage = (uint16_t)stage,
                                       .state = MODEL_ATTEMPT_DEPLOYING,
                                       .cause = MODEL_CAUSE_COUNT,
@@ -371,50 +382,6 @@ static void deploy(struct model_world *w, uint32_t gid, uint32_t worker)
     world_push(w, attempt->start_ns, MODEL_EVENT_ATTEMPT_START, index, 0);
 }
 
-// Flink takes an arbitrary free slot. With speculation, that decides which nodes are blocked, so
-// the slot is drawn. Once few are free, the order in which they become free decides anyway.
-static uint32_t draw_worker(struct model_world *w)
-{
-    enum { DRAWS = 8 };
-    const uint32_t slots = w->config->cluster.slots;
-    const struct sim_law law = {.kind = SIM_LAW_UNIFORM,
-                                .b = (int64_t)w->config->cluster.workers * slots - 1};
-
-    for (uint32_t n = 0; n < DRAWS && w->schedule.free_workers.count > 1; n++) {
-        uint64_t at = (uint64_t)world_sample(w, &law, MODEL_STREAM_PLACEMENT, w->n_attempts, n, 0);
-        uint32_t worker = (uint32_t)(at / slots), slot = (uint32_t)(at % slots);
-
-        if ((slots_of(w, worker)[slot / 64u] >> (slot % 64u) & 1u) != 0)
-            return worker;
-    }
-    return bitset_first(&w->schedule.free_workers);
-}
-
-// Flink prefers a slot on the worker of a pointwise producer (DefaultPreferredLocationsRetriever).
-static uint32_t choose_worker(struct model_world *w, uint32_t gid)
-{
-    const struct model_world_stage *stage = &w->stages[world_stage_of(w, gid)];
-
-    for (uint32_t e = 0; e < stage->n_in_edges; e++) {
-        const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
-        const struct model_world_stage *producer = &w->stages[edge->producer];
-        uint32_t first, count;
-
-        if (edge->exchange != RECOUP_POINTWISE)
-            continue;
-        recoup_pointwise_producers(producer->parallelism, stage->parallelism,
-                                   gid - stage->gid_first, &first, &count);
-        for (uint32_t i = first; i < first + count; i++) {
-            uint32_t attempt = w->subtasks[producer->gid_first + i].attempt;
-
-            if (attempt != MODEL_NONE && any_slot_free(w, world_attempt(w, attempt)->worker))
-                return world_attempt(w, attempt)->worker;
-        }
-    }
-    return w->config->speculation.enabled ? draw_worker(w)
-                                          : bitset_first(&w->schedule.free_workers);
-}
-
 void schedule_deploy(struct model_world *w)
 {
     struct model_schedule *s = &w->schedule;
@@ -422,16 +389,16 @@ void schedule_deploy(struct model_world *w)
     if (!w->master.running || w->ended)
         return;
     SIM_ASSERT(w->master.alive && w->master.started);
+    placement_begin(w);
     while (s->ready.count > 0 && s->free_workers.count > 0 && w->error == 0) {
-        uint32_t gid = bitset_take(&s->ready);
-        deploy(w, gid, choose_worker(w, gid));
+        deploy(w, bitset_take(&s->ready));
         if (w->outage.open)
             outage_end(w);
     }
-    while (w->speculation.wanted.count > 0 && s->free_workers.count > 0 && w->error == 0) {
-        uint32_t gid = bitset_take(&w->speculation.wanted);
-        deploy(w, gid, choose_worker(w, gid));
-    }
+    while (w->speculation.wanted.count > 0 && s->free_workers.count > 0 && w->error == 0)
+        deploy(w, bitset_take(&w->speculation.wanted));
+    if (w->speculation.has_lost_timer)
+        blocks_await_slots(w);
 }
 
 // --- attempts ------------------------------------------------------------------------------------
@@ -444,7 +411,8 @@ static int64_t find_duration_ns(struct model_world *w, uint32_t index)
                            : duration_sample_ns(w, attempt, MODEL_STREAM_DURATION, attempt->gid,
                                                 attempt->gid - w->stages[attempt->stage].gid_first);
 
-    return attempt->is_slowed ? worker_slowed_ns(w, attempt->worker, ns) : ns;
+    return w->workers.last_slow_ns > w->now_ns ? worker_slowed_ns(w, attempt->worker, w->now_ns, ns)
+                                               : ns;
 }
 
 void schedule_attempt_start(struct model_world *w, uint32_t index)
@@ -478,8 +446,6 @@ void schedule_attempt_start(struct model_world *w, uint32_t index)
         output_write(w, index);
     if (attempt->incarnation > 1)
         unrestored_attempt_starts(w, index);
-    attempt->is_slowed = w->workers.last_slow_ns > w->now_ns &&
-                         w->workers.list[attempt->worker].slow_until_ns > w->now_ns;
     bool pulls = splits_are_pulled(w, stage);
     // A draw is a long chain of dependent operations: before the checks the processor does both at
     // once.
@@ -502,7 +468,8 @@ void schedule_attempt_end(struct model_world *w, uint32_t index)
     bool writes = w->stages[attempt->stage].has_consumers;
 
     if (attempt->state == MODEL_ATTEMPT_RUNNING && attempt->end_ns > w->now_ns) {
-        world_push(w, attempt->end_ns, MODEL_EVENT_ATTEMPT_END, index, 0); // its worker was frozen
+        world_push(w, attempt->end_ns, MODEL_EVENT_ATTEMPT_END, index,
+                   0); // its worker froze or slowed
     } else if (attempt->state == MODEL_ATTEMPT_RUNNING &&
                (attempt->cut || (attempt->closed && writes))) {
         master_attempt_failed(w, index, MODEL_INPUTS_THERE);

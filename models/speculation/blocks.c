@@ -28,6 +28,8 @@ static void set_blocked(struct model_world *w, uint32_t node, bool is_blocked)
          i++) {
         const struct model_worker *worker = &w->workers.list[i];
 
+        sim_trace_instant(w->options->trace, MODEL_TRACK_WORKER + i, 0,
+                          is_blocked ? MODEL_TRACE_BLOCKED : MODEL_TRACE_UNBLOCKED, w->now_ns);
         if (is_blocked) {
             schedule_worker_gone(w, i);
         } else if (worker->usable && worker->registered == w->master.incarnation) {
@@ -96,4 +98,36 @@ bool blocks_stall_job(const struct model_world *w)
         }
     }
     return w->workers.n_alive > 0 || !w->config->cluster.restart_never;
+}
+
+// A batch job's slot request waits without a limit while the job has any slot at all.
+static bool has_busy_slot(const struct model_world *w)
+{
+    const size_t slots = (size_t)w->config->cluster.workers * w->config->cluster.slots;
+
+    for (size_t i = 0; i < slots; i++) {
+        if (w->workers.slot_attempt[i] != MODEL_NONE) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// With restarts, the job requests its slots again and again, and so hangs.
+void blocks_await_slots(struct model_world *w)
+{
+    if (!w->speculation.awaits_slots && blocks_stall_job(w) && !has_busy_slot(w) &&
+        world_option(w, MODEL_OPTION_RESTART_KIND) == MODEL_RESTART_NONE) {
+        w->speculation.awaits_slots = true;
+        world_push(w, w->now_ns + w->config->timeouts.slot_request_ns, MODEL_EVENT_SLOT_TIMEOUT, 0,
+                   w->master.incarnation);
+    }
+}
+
+void blocks_fail_job(struct model_world *w, uint64_t incarnation)
+{
+    if (incarnation == w->master.incarnation && blocks_stall_job(w)) {
+        world_end_badly(w, MODEL_JOB_FAILED,
+                        incident_now(w, MODEL_INCIDENT_SLOTS_REFUSED, MODEL_ROOT_SPECULATION_HANG));
+    }
 }

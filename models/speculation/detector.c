@@ -224,6 +224,15 @@ static void recount(struct model_world *w, uint32_t index)
 
 // --- what the master does ------------------------------------------------------------------------
 
+bool speculation_endangers_start(const struct model_config *config)
+{
+    const struct model_speculation *speculation = &config->speculation;
+
+    return speculation->enabled && speculation->block_ns > 0 && !speculation->is_in_session &&
+           config->profile == RECOUP_PROFILE_FLINK_1_20 &&
+           sim_law_max(&config->estimates.jobmaster_start) > speculation->check_interval_ns;
+}
+
 void speculation_begin(struct model_world *w)
 {
     struct model_speculation_state *s = &w->speculation;
@@ -232,10 +241,14 @@ void speculation_begin(struct model_world *w)
     s->origin_ns = s->checked_ns = w->now_ns;
     s->due_ns = INT64_MAX;
     // The timer's first message reaches a JobMaster that has not started, and is discarded.
-    s->has_lost_timer = w->config->profile == RECOUP_PROFILE_FLINK_1_20 && incarnation > 1 &&
-                        world_sample(w, &w->config->estimates.jobmaster_start, MODEL_STREAM_RACE,
-                                     MODEL_RACE_TIMER, incarnation, incarnation - 2) >
-                            w->config->speculation.check_interval_ns;
+    const bool is_exposed =
+        incarnation > 1 ? w->config->profile == RECOUP_PROFILE_FLINK_1_20
+                        : speculation_endangers_start(w->config) && !w->options->without_faults;
+    s->awaits_slots = false;
+    s->has_lost_timer =
+        is_exposed &&
+        world_sample(w, &w->config->estimates.jobmaster_start, MODEL_STREAM_RACE, MODEL_RACE_TIMER,
+                     incarnation, incarnation - 1) > w->config->speculation.check_interval_ns;
     for (uint32_t i = 0; i < w->config->n_stages; i++) {
         s->stages[i].is_checked = false;
         speculation_stage_changed(w, i);

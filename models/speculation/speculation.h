@@ -18,6 +18,7 @@
 #include "models/result.h"
 #include "sim/arena.h"
 
+struct model_config;
 struct model_world;
 
 struct model_contender { // one for each attempt, at the same index
@@ -62,6 +63,7 @@ struct model_speculation_state {
     int64_t due_ns;             // the next one; INT64_MAX: nothing can change
     int64_t blocked_ns;         // when a node was last blocked
     bool has_lost_timer;        // this master never ends a block
+    bool awaits_slots;          // and has blocked all nodes, so its slot requests will time out
 };
 
 // --- the detector (detector.c) -------------------------------------------------------------------
@@ -70,6 +72,9 @@ struct model_speculation_state {
 [[nodiscard]] int speculation_init(struct model_world *w);
 // What speculation knows of an attempt.
 struct model_contender *speculation_contender(const struct model_world *w, uint32_t attempt);
+// Whether the job's first master can lose the timer that ends blocks. That is like a fault, so a
+// run `without_faults` keeps the timer. Unlike the other functions, this needs no speculation.
+bool speculation_endangers_start(const struct model_config *config);
 // A master begins to schedule.
 void speculation_begin(struct model_world *w);
 // The attempt has just been deployed, and is live.
@@ -100,6 +105,10 @@ bool blocks_has_worker(const struct model_world *w, uint32_t worker);
 void blocks_clear(struct model_world *w);
 // Whether subtasks are ready, and every node is blocked for good.
 bool blocks_stall_job(const struct model_world *w);
+// Starts the timeout of the slot requests if the job is stalled in that way, and cannot restart.
+void blocks_await_slots(struct model_world *w);
+// Event: that timeout has passed for the master with this incarnation.
+void blocks_fail_job(struct model_world *w, uint64_t incarnation);
 
 // --- copies (copies.c) ---------------------------------------------------------------------------
 

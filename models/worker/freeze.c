@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Workers that hang or are slow. Nothing of a frozen process is lost: its tasks end later, and what
-// was sent to it waits. It matters when others go on meanwhile: a master may take it for dead after
-// a heartbeat timeout, or wait in vain for what it holds. A slow worker answers everything in time.
-#include "models/wide.h"
+// Workers that hang. Nothing of a frozen process is lost: its tasks end later, and what was sent to
+// it waits. It matters when others go on meanwhile: a master may take it for dead after a heartbeat
+// timeout, or wait in vain for what it holds.
 #include "models/world.h"
 
 #include "sim/banned.h"
@@ -60,27 +59,6 @@ void worker_thaw(struct model_world *w, uint32_t worker)
         worker_leader_seen(w, worker, w->workers.published);
     self->refused_by = 0;
     SIM_ASSERT(!self->frozen);
-}
-
-void worker_slow_down(struct model_world *w, uint32_t worker, int64_t factor_nano, int64_t lasts_ns)
-{
-    struct model_worker *self = &w->workers.list[worker];
-
-    SIM_ASSERT(factor_nano >= SIM_LAW_NANO && lasts_ns >= 0);
-    if (self->slow_until_ns <= w->now_ns || factor_nano > self->slow_factor_nano)
-        self->slow_factor_nano = factor_nano;
-    if (w->now_ns + lasts_ns > self->slow_until_ns)
-        self->slow_until_ns = w->now_ns + lasts_ns;
-    if (self->slow_until_ns > w->workers.last_slow_ns)
-        w->workers.last_slow_ns = self->slow_until_ns;
-}
-
-int64_t worker_slowed_ns(const struct model_world *w, uint32_t worker, int64_t ns)
-{
-    const uint64_t slowed_ns =
-        wide_muldiv((uint64_t)ns, (uint64_t)w->workers.list[worker].slow_factor_nano, SIM_LAW_NANO);
-
-    return slowed_ns < SIM_LAW_MAX ? (int64_t)slowed_ns : SIM_LAW_MAX;
 }
 
 bool worker_puts_off(struct model_world *w, const struct sim_event *event)

@@ -127,7 +127,8 @@ static uint32_t splits_per_request(const struct model_world *w,
 }
 
 // A split takes the time of a subtask with an even share, divided by the splits in that share. It
-// is drawn by the split's number, so that a new reader takes as long as the last one.
+// is drawn by the split's number, so that a new reader takes as long as the last one. The attempt
+// begins to read at its `end_ns`.
 static int64_t reading_ns(struct model_world *w, const struct model_coordinator_state *c,
                           const struct model_attempt *attempt,
                           const struct model_assignment_change *range)
@@ -140,7 +141,9 @@ static int64_t reading_ns(struct model_world *w, const struct model_coordinator_
     uint64_t ns = wide_muldiv(split_ns, range->count, 1) +
                   wide_muldiv((uint64_t)w->coordinators.round_trip_ns, range->count - 1, 1);
     const int64_t limited_ns = ns < (uint64_t)SIM_LAW_MAX ? (int64_t)ns : SIM_LAW_MAX;
-    return attempt->is_slowed ? worker_slowed_ns(w, attempt->worker, limited_ns) : limited_ns;
+    return w->workers.last_slow_ns > w->now_ns
+               ? worker_slowed_ns(w, attempt->worker, attempt->end_ns, limited_ns)
+               : limited_ns;
 }
 
 // Every attempt of a subtask reads all its splits, whichever of them asked for one. Returns true if
@@ -181,7 +184,8 @@ void splits_requested(struct model_world *w, uint32_t index)
     const struct model_subtask *subtask = &w->subtasks[attempt->gid];
 
     if (attempt->state == MODEL_ATTEMPT_RUNNING && attempt->end_ns > w->now_ns) {
-        world_push(w, attempt->end_ns, MODEL_EVENT_SPLIT_REQUEST, index, 0); // delayed by a freeze
+        world_push(w, attempt->end_ns, MODEL_EVENT_SPLIT_REQUEST, index,
+                   0); // its worker delayed it
         return;
     }
     if (attempt->state != MODEL_ATTEMPT_RUNNING || !w->master.running ||

@@ -51,6 +51,7 @@ struct advice_row {
     double lost_ns[SCENARIO_FAILURE_COUNT], delay_ns[SCENARIO_FAILURE_COUNT]; // means
     bool has_hits;                    // of a history, in weighted runs
     double hit_lost_ns, hit_delay_ns; // the means of those
+    double faultless_ns;              // the mean duration without a failure
     double slowdown;
     struct advice_damage damage;
     struct advise_monthly month; // of a row that the user can choose; it has no runs without rates
@@ -121,6 +122,7 @@ struct advice {
     uint32_t n_tunings;
     uint32_t tuning;                     // the index of those in the tuned rows
     char tuned_values[HAZARD_TEXT_SIZE]; // their `values`
+    bool compares_durations;             // the sweep did, as in ranking_compares_durations
     bool is_tuned;                       // a sweep has chosen, even if it changed nothing
     char untuned[HAZARD_TEXT_SIZE];      // a sentence on why it has not, or ""
 

@@ -85,7 +85,7 @@ static bool restart_delay_helps(struct proposal *proposal)
     const struct delay_test harm =
         test_restart_delay(proposal, advise_tested_types(job), STATS_CLEAR_SHARE, NULL);
 
-    return advise_find_harm(job, &harm.before, &harm.after) == SCENARIO_FAILURE_COUNT;
+    return advise_find_harm(job, &harm.before, &harm.after, false) == SCENARIO_FAILURE_COUNT;
 }
 
 static bool can_delay_restarts(const struct proposal *proposal)

@@ -147,6 +147,9 @@ void advice_fill_row(struct advice *advice, struct advise_variant variant, struc
 
         row->lost_ns[type] = mean_of(&summary, RUN_COST_LOST_WORK);
         row->delay_ns[type] = mean_of(&summary, RUN_COST_EFFECTIVE_DELAY);
+        if (type == NONE) {
+            row->faultless_ns = mean_of(&summary, RUN_COST_FAULTLESS);
+        }
         if (summary.outcomes.weighted_hits > 0) {
             row->has_hits = true;
             row->hit_lost_ns = summary.hit_lost_work.mean;

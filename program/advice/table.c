@@ -51,6 +51,31 @@ static double wasted_ns_of(const struct advice *advice, const struct advice_row 
     return fmax(row->lost_ns[type], n > 0 ? sum_ns / n : 0);
 }
 
+// Values that the sweep has chosen by whole durations are judged by those here too.
+static void weigh_durations(const struct advice *advice, struct choices *choices)
+{
+    const struct advice_row *tuned = &advice->rows[ADVICE_TUNED];
+    const struct advice_row *untuned = &advice->rows[ADVICE_ALL_FIXES];
+    double with_ns = 0;
+    double without_ns = 0;
+
+    if (!advice->compares_durations || !tuned->is_measured || !untuned->is_measured) {
+        return;
+    }
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        if (advice_has_type(advice, type)) {
+            with_ns += tuned->faultless_ns + tuned->delay_ns[type];
+            without_ns += untuned->faultless_ns + untuned->delay_ns[type];
+        }
+    }
+    if (with_ns > 0 && without_ns > 0) {
+        const struct choice_row *other = &choices->rows[ADVICE_ALL_FIXES];
+
+        choices->rows[ADVICE_TUNED].cost = other->cost * with_ns / without_ns;
+        choices->rows[ADVICE_TUNED].delay = other->delay * with_ns / without_ns;
+    }
+}
+
 static void fill_choices(const struct advice *advice, bool accepts_duplicates,
                          struct choices *choices)
 {
@@ -76,6 +101,7 @@ static void fill_choices(const struct advice *advice, bool accepts_duplicates,
             .step = row->step,
             .cell = row->failure};
     }
+    weigh_durations(advice, choices);
 }
 
 // The current row does itself no harm, so there is always a choice.
@@ -135,7 +161,8 @@ static void measure_tuned_row(struct advice *advice)
     advice_measure_row(advice, ADVICE_TUNED);
     advice_measure_row(advice, ADVICE_ALL_FIXES);
     const enum scenario_failure_type harmed =
-        advise_find_harm(&advice->job, &advice->rows[ADVICE_ALL_FIXES].cells, &tuned->cells);
+        advise_find_harm(&advice->job, &advice->rows[ADVICE_ALL_FIXES].cells, &tuned->cells,
+                         advice->compares_durations);
 
     if (harmed != SCENARIO_FAILURE_COUNT) {
         tuned->step = CHOICE_HARMFUL_TUNING;
@@ -181,8 +208,9 @@ static void try_other_tunings(struct advice *advice)
     }
     if (blames_tuning(advice) && !choice_rules_out(advice->rows[ADVICE_TUNED].step)) {
         (void)snprintf(advice->untuned, sizeof(advice->untuned),
-                       "Setting %.200s is not advised: over all failure types, it loses more work.",
-                       advice->tuned_values);
+                       "Setting %.200s is not advised: over all failure types, it %s.",
+                       advice->tuned_values,
+                       advice->compares_durations ? "takes longer" : "loses more work");
     }
 }
 

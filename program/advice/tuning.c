@@ -107,6 +107,7 @@ void advice_take_tuning(struct advice *advice, const struct selection *selection
     const uint32_t n = advice->is_tuned ? ranking_rank(t, points, ADVICE_TUNINGS_MAX) : 0;
     const char *obstacle = NULL;
 
+    advice->compares_durations = ranking_compares_durations(t->grid);
     for (uint32_t i = 0; i < n; i++) {
         if (!read_point(t->grid, points[i], &advice->tunings[i])) {
             obstacle = "some are not Flink's";

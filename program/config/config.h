@@ -31,6 +31,7 @@
 #define CONFIG_SETTINGS_MAX ((unsigned)LIMIT_CONFIG_SETTINGS)
 #define CONFIG_DATAPROC_PREFIX "flink:"
 #define CONFIG_JOB_ID "$internal.pipeline.job-id"
+#define CONFIG_TARGET "execution.target"
 #define CONFIG_CHAINING "pipeline.operator-chaining.enabled"
 #define CONFIG_CHAINING_OLD "pipeline.operator-chaining"
 #define CONFIG_MASKED "******"               // what Flink shows instead of a sensitive value
@@ -228,10 +229,17 @@ struct config_table {
     const struct config_table *next;
 };
 
-// The oldest of Iceberg's JARs, as major * 100 + minor; 0: no file names one.
-struct config_iceberg {
-    unsigned version;
-    unsigned module; // the version of Flink for which it is built
+struct config_named_place {
+    const char *name; // NULL: there is none
+    struct config_place place;
+};
+
+// What the names of JARs show. A version is major * 100 + minor, or 0 if no JAR shows one.
+struct config_jars {
+    unsigned iceberg_version;         // the oldest
+    unsigned iceberg_module;          // the oldest version of Flink for which one is built
+    struct config_place early_paimon; // a Paimon before 1.0
+    struct config_place cdc;          // a source of Flink CDC
 };
 
 // A kind of sink in a SQL script, with the first statement that writes to it.
@@ -270,13 +278,15 @@ struct config_script {
     int64_t transaction_timeout_ns; // the shortest of a transactional sink; 0: there is none
     bool has_unread_timeout;        // such a sink has one that is not a number
     struct config_place deletion;   // of the rows of a table that a later job writes
+    bool is_deletion_open;          // a template decides whether that is the same table
     struct config_place creation;   // that fails if the script runs again
     struct config_place offset_commit; // reads Kafka from the offsets that its readers commit
     struct config_place offset_end;    // reads Kafka up to those offsets
     struct config_place open_offsets;  // may do either, depending on a template
     struct config_place open_source;   // reads a table whose kind of source is a template
     struct config_place listed_offsets; // either, but only in partitions that it does not list
-    struct config_iceberg iceberg;      // of the JARs in ADD JAR
+    struct config_jars jars;            // of ADD JAR
+    struct config_named_place unattributed_source; // as in config_find_unattributed_source
     bool disables_chaining;            // for one of its jobs
     const char *text, *text_path;
     const struct config_script *previous; // that runs before it, as with `sql-client -i`
@@ -351,6 +361,7 @@ struct config {
     const char *const *removed_keys; // that it removes when it is an overlay
     const char *const *overlays; // the paths of the files laid over `path`, in order
     uint32_t n_removed_keys, n_overlays;
+    struct config_place cdc_pipeline; // line 0: no file is a pipeline of Flink CDC
     struct config_script script;
     struct config_unread_sql unread_sql;
     // All files that it was read from, the last first. Only the loader of scenarios sets it.
@@ -473,6 +484,12 @@ unsigned config_version_number(const char *text);
 // The oldest version of Iceberg among the JARs that the options and scripts name, as
 // major * 100 + minor. 0 if they name none.
 unsigned config_iceberg_version(const struct config *config);
+// Returns the name of a source whose enumerator cannot attribute its readers' events to an attempt,
+// and sets `place`; or NULL. `reads_paimon` says that a stage has that source.
+const char *config_find_unattributed_source(const struct config *config, bool reads_paimon,
+                                            struct config_place *place);
+// Whether the job is submitted to a JobManager that is already running.
+bool config_is_session(const struct config *config);
 // Whether the files name a connector's JAR that works around this defect of Flink.
 bool config_avoids_defect(const struct config *config, const struct flink_defect *defect);
 // Whether the files show a Flink before 1.19, for which no version of Iceberg has that option.

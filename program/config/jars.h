@@ -6,7 +6,7 @@
 
 #include "config/config.h"
 
-// Lowers `oldest` to the versions of each Iceberg JAR in a text.
-void config_note_iceberg_jars(const char *paths, struct config_iceberg *oldest);
+// Adds what the JARs in a text show. `place` is where that text stands.
+void config_note_jars(const char *paths, struct config_place place, struct config_jars *jars);
 
 #endif

@@ -60,8 +60,7 @@ static uint32_t objects_of(const struct config_document *document, const uint32_
     return 1;
 }
 
-// Its keys look like Flink's nested "source", "sink" and "pipeline" options.
-static bool is_cdc_pipeline(const struct config_document *document)
+bool config_is_cdc_pipeline(const struct config_document *document)
 {
     return config_node_field(document, document->root, "source", "type") != UINT32_MAX &&
            config_node_field(document, document->root, "sink", "type") != UINT32_MAX;
@@ -73,7 +72,7 @@ static bool is_plain(struct config_reader *reader, const struct config_document 
     const struct config_node *root = &document->nodes[document->root];
     return root->kind == CONFIG_NODE_MAP && !is_object(document, document->root) &&
            config_node_value(document, document->root, "services") == UINT32_MAX &&
-           !is_cdc_pipeline(document) &&
+           !config_is_cdc_pipeline(document) &&
            (root->n == 0 || util_ends_with(util_base_name(reader->file->path), "config.yaml") ||
             config_map_known(reader, document, document->root) != 0);
 }

@@ -219,6 +219,7 @@ struct config config_merge(struct scenario_memory *memory, const struct config *
     if (under->unread_sql.place.line == 0 || over->unread_sql.is_embedded) {
         all.unread_sql = over->unread_sql;
     }
+    all.cdc_pipeline = over->cdc_pipeline.line != 0 ? over->cdc_pipeline : under->cdc_pipeline;
     all.streams = under->streams || over->streams;
     if (under->jobmanager.kind == CONFIG_WORKLOAD_NONE) {
         all.jobmanager = over->jobmanager;

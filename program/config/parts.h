@@ -10,7 +10,6 @@
 
 #include "config/config.h"
 
-#define CONFIG_TARGET "execution.target"
 #define CONFIG_DEPTH_MAX ((unsigned)LIMIT_CONFIG_DEPTH) // of nested maps and lists
 #define CONFIG_VISITS_FREE ((unsigned)LIMIT_CONFIG_VISITS_FREE)
 #define CONFIG_CLUSTERS_MAX ((unsigned)LIMIT_CONFIG_CLUSTERS)
@@ -349,5 +348,9 @@ bool config_answer_read(struct config_reader *reader, const struct config_docume
 // Anything else. `name` is that of the object, "" where it has none.
 void config_values_read(struct config_reader *reader, const struct config_document *document,
                         uint32_t root, const char *name);
+
+// Whether a document is a pipeline of Flink CDC, whose keys look like Flink's nested "source",
+// "sink" and "pipeline" options.
+bool config_is_cdc_pipeline(const struct config_document *document);
 
 #endif

@@ -113,3 +113,11 @@ bool config_fixes_job_id(const struct config *config)
     return config->jobmanager.kind == CONFIG_WORKLOAD_OPERATOR ||
            config_find(config, CONFIG_MASTER, CONFIG_JOB_ID) != NULL;
 }
+
+bool config_is_session(const struct config *config)
+{
+    const struct config_setting *target = config_find(config, CONFIG_CLIENT, CONFIG_TARGET);
+    return config->mode == CONFIG_MODE_SESSION ||
+           (config->mode == CONFIG_MODE_UNKNOWN && target != NULL &&
+            strcmp(target->value, "remote") == 0);
+}

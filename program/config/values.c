@@ -317,12 +317,21 @@ static void give_to_clusters(const struct places *places, const struct config_do
     if (places->spec != UINT32_MAX || reader->is_layer) {
         config_replicas_read(reader, &pods, document, spec);
     }
-    if (reader->is_layer && (places->shown.releases != NULL || pods.masters + pods.workers > 0)) {
+    // The source of the type "values" only generates rows for tests.
+    const uint32_t source = config_node_value(document, root, "source");
+    const bool reads_cdc = root == document->root && config_is_cdc_pipeline(document) &&
+                           strcmp(config_node_text(document, source, "type"), "values") != 0;
+    if (reader->is_layer &&
+        (places->shown.releases != NULL || pods.masters + pods.workers > 0 || reads_cdc)) {
         (void)the_cluster(places, document->line);
     }
     for (uint32_t i = places->n_before; i < reader->n_clusters; i++) {
         struct config *config = &reader->clusters[i].config;
         config->releases = places->shown.releases;
+        if (reads_cdc) {
+            config->cdc_pipeline = (struct config_place){
+                reader->file->path, config_node_key_line(document, source, "type")};
+        }
         if (pods.masters + pods.workers > 0) {
             config_replicas_read(reader, config, document, spec);
         }

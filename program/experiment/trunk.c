@@ -304,7 +304,7 @@ static int find_result(const struct run *run, struct model_result *result, int64
     if (limit_bytes != 0 && model_run_memory_floor(config, &options) > limit_bytes) {
         return SIM_ENOMEM;
     }
-    if (config->n_faults > 0) {
+    if (model_differs_from_twin(config)) {
         return find_with_faults(run, result, faultless_ns);
     }
     int error = find_without_faults(run, result);

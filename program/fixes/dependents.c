@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "hazards/check.h"
+#include "hazards/timeouts.h"
 #include "loader/flink_keys.h"
 #include "loader/redact.h"
 #include "loader/units.h"
@@ -123,12 +124,12 @@ static struct scenario_flink_value value_with(const struct proposal *proposal,
 }
 
 static void add_option(const struct proposal *proposal, struct hazard_report *plan, const char *key,
-                       int64_t ns)
+                       const char *value)
 {
     struct hazard_context context = proposal->job->context;
     struct hazard_finding finding = {.hazard = hazard_find("TIMEOUTS")};
     context.applied = plan;
-    hazard_fix_set(&context, &finding.fix, HAZARD_JOBMANAGER, key, hazard_duration(ns).text);
+    hazard_fix_set(&context, &finding.fix, HAZARD_JOBMANAGER, key, value);
     hazard_report_add(plan, &finding);
 }
 
@@ -138,10 +139,10 @@ static void add_required_options(const struct proposal *proposal, const char *ke
 {
     if (strcmp(key, KEY_INITIAL_BACKOFF) == 0 &&
         value_with(proposal, plan, KEY_MAX_BACKOFF).number < ns) {
-        add_option(proposal, plan, KEY_MAX_BACKOFF, ns);
+        add_option(proposal, plan, KEY_MAX_BACKOFF, hazard_duration(ns).text);
     }
     if (strcmp(key, KEY_LEASE) == 0 && value_with(proposal, plan, KEY_RENEW_DEADLINE).number > ns) {
-        add_option(proposal, plan, KEY_RENEW_DEADLINE, ns);
+        add_option(proposal, plan, KEY_RENEW_DEADLINE, hazard_duration(ns).text);
     }
 }
 
@@ -156,6 +157,29 @@ static void build_timeout_plan(const struct proposal *proposal, const char *key,
     }
     proposal_build_plan(proposal, &choice, plan);
     add_required_options(proposal, key, ns, plan);
+}
+
+static void copy_plan(const struct hazard_report *plan, struct hazard_report *copy)
+{
+    for (uint32_t i = 0; i < plan->n_findings; i++) {
+        hazard_report_add(copy, &plan->findings[i]);
+    }
+}
+
+// A value that turns speculative execution or its blocks on needs a fix that the job did not.
+static void build_speculation_plan(const struct proposal *proposal, const char *key,
+                                   const char *value, struct hazard_report *plan)
+{
+    struct hazard_context context = proposal->job->context;
+    struct hazard_finding finding;
+
+    copy_plan(&proposal->plan, plan);
+    add_option(proposal, plan, key, value);
+    context.applied = plan;
+    if (hazard_test(&context, hazard_of_root(MODEL_ROOT_SPECULATION_HANG), &finding) &&
+        hazard_finding_is_open(&finding)) {
+        hazard_report_add(plan, &finding);
+    }
 }
 
 // --- the options that move -----------------------------------------------------------------------
@@ -219,34 +243,25 @@ static void release_rows(struct rows *rows)
     free(rows->plans);
 }
 
-// The sweep cannot add the scenario's own value to such an axis.
-static void add_value(struct rows *rows, int64_t *values, int64_t ns)
+static void add_row(struct rows *rows, struct scenario_flink_value value)
 {
-    for (uint32_t i = 0; i < rows->n_plans; i++) {
-        if (values[i] == ns) {
-            return;
-        }
+    struct hazard_report *plan = &rows->plans[rows->n_plans++];
+
+    if (hazard_is_speculation_setting(rows->key)) {
+        build_speculation_plan(rows->proposal, rows->key, value.text, plan);
+    } else {
+        build_timeout_plan(rows->proposal, rows->key, value.number, plan);
     }
-    values[rows->n_plans] = ns;
-    build_timeout_plan(rows->proposal, rows->key, ns, &rows->plans[rows->n_plans++]);
 }
 
-// The values of the axis keep their labels, and the scenario's own follow them.
-static void draft_values(const struct scenario_axis *axis, const int64_t *values_ns, uint32_t n,
-                         struct scenario_sweep_draft *list)
+static bool moves_other_options(const struct proposal *proposal, const struct scenario_sweep *sweep,
+                                const struct scenario_axis *axis, const char *key)
 {
-    for (uint32_t v = 0; v < axis->n_values; v++) {
-        struct scenario_sweep_draft *value = scenario_draft_map(list, NULL);
-
-        scenario_draft_text(value, "label", "%s", axis->values[v].label);
-        scenario_draft_text(value, "value", "%s", axis->values[v].text);
+    if (hazard_is_speculation_setting(key)) {
+        return axis->is_plain && !axis->is_condition;
     }
-    for (uint32_t v = axis->n_values; v < n; v++) {
-        char own[SCENARIO_UNITS_TEXT];
-
-        scenario_units_duration_text(values_ns[v], own);
-        scenario_draft_text(list, NULL, "%s", own);
-    }
+    return lists_durations(axis) && moves_other_timeouts(proposal, sweep, key) &&
+           value_with(proposal, NULL, key).number > 0;
 }
 
 void advise_draft_dependents(const struct proposal *proposal, const struct scenario_sweep *sweep,
@@ -254,33 +269,47 @@ void advise_draft_dependents(const struct proposal *proposal, const struct scena
 {
     const char *key = scenario_flink_key_of_path(axis->path);
 
-    if (key == NULL || !lists_durations(axis) || !moves_other_timeouts(proposal, sweep, key) ||
-        value_with(proposal, NULL, key).number <= 0) {
+    if (key == NULL || !moves_other_options(proposal, sweep, axis, key)) {
         return;
     }
-    const int64_t own_ns[] = {value_with(proposal, &proposal->plan, key).number,
-                              value_with(proposal, NULL, key).number};
-    const size_t room = (size_t)axis->n_values + 2;
-    int64_t *values = util_calloc(room, sizeof(*values));
-    struct rows rows = {
-        proposal, sweep, &proposal->plan, key, util_calloc(room, sizeof(*rows.plans)), 0};
+    // The sweep cannot add the scenario's own values to such an axis, so they follow the others.
+    const struct scenario_flink_value own[] = {value_with(proposal, &proposal->plan, key),
+                                               value_with(proposal, NULL, key)};
+    bool is_listed[] = {false, is_same(own[0], own[1])};
+    struct rows rows = {proposal,
+                        sweep,
+                        &proposal->plan,
+                        key,
+                        util_calloc((size_t)axis->n_values + 2, sizeof(*rows.plans)),
+                        0};
+    struct scenario_sweep_draft values = {0};
     struct scenario_sweep_draft with = {0};
     struct scenario_sweep_draft *item;
 
-    for (uint32_t v = 0; v < axis->n_values; v++) {
-        values[v] = axis->values[v].number;
-        build_timeout_plan(proposal, key, values[v], &rows.plans[rows.n_plans++]);
+    for (const struct scenario_axis_value *v = axis->values; v < axis->values + axis->n_values;
+         v++) {
+        struct scenario_flink_value value = scenario_flink_value_parse(key, v->text);
+        struct scenario_sweep_draft *entry = scenario_draft_map(&values, NULL);
+
+        value.number = axis->kind == SCENARIO_AXIS_NS ? v->number : value.number;
+        scenario_draft_text(entry, "label", "%s", v->label);
+        scenario_draft_text(entry, "value", "%s", v->text);
+        add_row(&rows, value);
+        is_listed[0] |= is_same(value, own[0]);
+        is_listed[1] |= is_same(value, own[1]);
     }
-    for (size_t i = 0; i < sizeof(own_ns) / sizeof(own_ns[0]); i++) {
-        add_value(&rows, values, own_ns[i]);
+    for (size_t i = 0; i < 2; i++) {
+        if (!is_listed[i]) {
+            scenario_draft_text(&values, NULL, "%s", own[i].text);
+            add_row(&rows, own[i]);
+        }
     }
     draft_moving_options(&rows, &with);
     if (with.first != NULL) {
-        draft_values(axis, values, rows.n_plans, scenario_draft_axis(axes, NULL, key, &item));
+        scenario_draft_axis(axes, NULL, key, &item)->first = values.first;
         scenario_draft_list(item, "with-fixes")->first = with.first;
     }
     release_rows(&rows);
-    free(values);
 }
 
 // --- one value -----------------------------------------------------------------------------------
@@ -311,9 +340,7 @@ void advise_list_dependents(const struct proposal *proposal, const struct hazard
         rows.base = &proposal->plan;
         build_timeout_plan(proposal, key, ns, &changed);
     } else {
-        for (uint32_t i = 0; i < plan->n_findings; i++) {
-            hazard_report_add(&changed, &plan->findings[i]);
-        }
+        copy_plan(plan, &changed);
         add_required_options(proposal, key, ns, &changed);
     }
     for (uint32_t k = 0; k < scenario_flink_keys_count(); k++) {

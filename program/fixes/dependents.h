@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The options that must move with a varied timeout, so that each row is a working configuration.
+// The options that must move with a varied one, so that each row is a working configuration.
 #ifndef RECOUP_FIXES_DEPENDENTS_H
 #define RECOUP_FIXES_DEPENDENTS_H
 

@@ -354,7 +354,8 @@ void hazard_defer_to_advice(const struct hazard_context *context, struct hazard_
     const struct hazard *hazard = finding->hazard;
     const bool is_safe = hazard->impact == HAZARD_WRONG_OUTPUT ||
                          hazard->impact == HAZARD_MISCONFIGURATION || hazard->prevents_start ||
-                         hazard->rules_out_recovery;
+                         hazard->rules_out_recovery ||
+                         hazard == hazard_of_root(MODEL_ROOT_SPECULATION_SOURCE);
     if (finding->fix.n_options == 0 ||
         (!hazard->is_manual && (is_safe || !hazard_forbids_duplicates(context)))) {
         return;

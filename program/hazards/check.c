@@ -274,10 +274,9 @@ bool hazard_is_streaming(struct hazard_check *check)
 enum config_mode hazard_main_mode(const struct hazard_context *context)
 {
     const struct config *config = context->config;
-    const struct config_setting *setting = config_find(config, CONFIG_CLIENT, "execution.target");
-    const char *target = setting != NULL ? setting->value : "";
-    bool is_remote = config->mode == CONFIG_MODE_UNKNOWN && strcmp(target, "remote") == 0;
-    return is_remote || strcmp(target, "yarn-per-job") == 0 ? CONFIG_MODE_SESSION : config->mode;
+    const struct config_setting *setting = config_find(config, CONFIG_CLIENT, CONFIG_TARGET);
+    const bool is_per_job = setting != NULL && strcmp(setting->value, "yarn-per-job") == 0;
+    return config_is_session(config) || is_per_job ? CONFIG_MODE_SESSION : config->mode;
 }
 
 bool hazard_is_shared(const struct hazard_context *context)

@@ -308,6 +308,7 @@ static void describe_properties(const struct model_config *config, struct hazard
         describe_stage(config, stage, job);
     }
     add_if(job, JOB_EQUAL_DURATIONS, is_parallel && !has_spread);
+    add_if(job, JOB_FORBIDS_SPECULATION, config->forbids_speculation);
     add_if(job, JOB_CACHE, config->caches_result);
     add_if(job, JOB_CHANGING_NAME, config->changes_name);
     add_if(job, JOB_UNRECORDED_STAGES, !is_recorded);
@@ -359,6 +360,7 @@ struct hazard_job hazard_job_describe(const struct scenario *scenario)
     job.restart_ns = to_duration(
         (double)high_value(&config->master.restart) + (double)high_value(&config->master.boot) +
         (double)high_value(&config->master.start) + (double)config->preparation_ns);
+    job.jobmaster_start_ns = high_value(&config->estimates.jobmaster_start);
     job.reconnect_ns = to_duration((double)high_value(&config->cluster.reconnect));
     if (config->cluster.reports_exits) {
         job.exit_notice_ns = larger(1, high_value(&config->cluster.exit_notice));
@@ -405,6 +407,7 @@ void hazard_job_merge(struct hazard_job *all, const struct hazard_job *job)
     all->adaptive_stages = (uint32_t)larger(all->adaptive_stages, job->adaptive_stages);
     all->restart_ns = larger(all->restart_ns, job->restart_ns);
     all->reconnect_ns = larger(all->reconnect_ns, job->reconnect_ns);
+    all->jobmaster_start_ns = larger(all->jobmaster_start_ns, job->jobmaster_start_ns);
     all->exit_notice_ns = larger(all->exit_notice_ns, job->exit_notice_ns);
     all->flush_ns = larger(all->flush_ns, job->flush_ns);
     all->session_granted_max_ns = larger(all->session_granted_max_ns, job->session_granted_max_ns);

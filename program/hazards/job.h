@@ -50,6 +50,7 @@ enum hazard_property {
     JOB_APPENDS_ONCE,        // a sink appends all rows in one commit
     JOB_REPLACING_COMMITTER, // a second commit of it replaces the same keys
     JOB_COLLECTED_WRITER,    // a coordinator commits its files whenever all subtasks have finished
+    JOB_FORBIDS_SPECULATION, // a source fails under it
     JOB_PROPERTY_COUNT
 };
 
@@ -77,6 +78,7 @@ struct hazard_job {
     int64_t needed_restarts;    // simulated: the limit that its own faults need; 0: not known
     bool is_dataset, is_pipelined; // of many jobs: all of them are
     int64_t restart_ns;            // a high estimate of the time until the next JobManager runs
+    int64_t jobmaster_start_ns;    // the same of the time that a JobMaster takes to start
     int64_t reconnect_ns;   // a high estimate of the time that a TaskManager needs to register
     int64_t exit_notice_ns; // the same until the platform reports its crash; 0: it does not
     int64_t session_granted_max_ns; // ZooKeeper's maxSessionTimeout; 0: unknown

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "hazards/keys.h"
+#include "util/names.h"
 
 bool hazard_is_log_setting(const char *key)
 {
@@ -12,16 +13,15 @@ bool hazard_is_log_setting(const char *key)
             strcmp(key, KEY_BUFFER_SIZE) == 0);
 }
 
-static bool is_speculation_setting(const char *key)
+bool hazard_is_speculation_setting(const char *key)
 {
-    return strstr(key, "execution.batch.speculative.") == key ||
-           strstr(key, "slow-task-detector.") == key;
+    return key != NULL && (util_starts_with(key, "execution.batch.speculative.") ||
+                           util_starts_with(key, "slow-task-detector."));
 }
 
 bool hazard_acts_on_delay(const char *key, bool is_duration)
 {
-    return key != NULL &&
-           (is_speculation_setting(key) || (is_duration && !hazard_is_log_setting(key)));
+    return key != NULL && is_duration && !hazard_is_log_setting(key);
 }
 
 struct hazard_timeout_sides hazard_timeout_sides(const char *key)

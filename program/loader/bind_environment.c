@@ -388,6 +388,8 @@ void scenario_bind_environment(struct scenario_loader *loader)
     derive_connection_timeouts(config);
     config->timeouts.store_stop_ns = 10 * NS_PER_S; // Flink has no option for it
     config->timeouts.shutdown_ns = 5 * NS_PER_S;    // likewise
+    config->timeouts.slot_idle_ns = 50 * NS_PER_S;  // the default of slot.idle.timeout
+    config->timeouts.slot_request_ns = 5 * NS_PER_MIN; // that of slot.request.timeout
     // Where messages take no time, masters do not either: such a world is computed by hand.
     config->cluster.answers_by_load =
         !config->cluster.reconnect_given && sim_law_max(&config->network_latency) > 0;

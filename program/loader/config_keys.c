@@ -283,12 +283,29 @@ static const struct scenario_node *fallback_node(struct scenario_loader *loader,
 
 // --- Flink's keys --------------------------------------------------------------------------------
 
+// Without speculative execution, Flink does not read its options. A sweep that turns it on gives
+// its other rows the defaults, and one of those rows must still be the job's own scenario.
+static bool is_as_if_unset(const struct scenario_loader *loader, const struct scenario_option *row,
+                           const struct scenario_node *node)
+{
+    if (node->kind != SCENARIO_NODE_SCALAR || !scenario_flink_needs_speculation(row->key) ||
+        loader->draft.config.speculation.enabled) {
+        return false;
+    }
+    const struct scenario_flink_value value = scenario_flink_value_parse(row->key, node->text);
+
+    return value.is_wrong || (row->fallback != NULL && strcmp(node->text, row->fallback) == 0);
+}
+
 static void bind_flink_key(struct scenario_loader *loader, const struct scenario_node *map,
                            const struct scenario_flink_key *key)
 {
     static const struct scenario_note earlier = {.detail = "the default of this Flink version"};
     const struct scenario_option *row = &key->option;
     const struct scenario_node *node = find_option(map, row->key, key);
+    if (node != NULL && is_as_if_unset(loader, row, node)) {
+        node = NULL;
+    }
     if (node != NULL) {
         warn_older(loader, map, key, node);
     } else if (scenario_flink_default(key, loader->flink) != NULL) {
@@ -378,6 +395,13 @@ static void apply_scheduler(struct scenario_loader *loader, const struct scenari
         speculation->enabled = false;
         scenario_warning(loader, scenario_config_node(map, SCENARIO_SPECULATION_KEY)->key_place,
                          "the Default scheduler ignores " SCENARIO_SPECULATION_KEY);
+    }
+    const struct scenario_node *constraint = scenario_config_node(map, SCENARIO_CONSTRAINT_KEY);
+    if (speculation->enabled && constraint != NULL && constraint->kind == SCENARIO_NODE_SCALAR &&
+        scenario_choice_index(SCENARIO_UNFINISHED_PRODUCERS, constraint->text, true) == 0) {
+        scenario_error(loader, constraint->place,
+                       "Flink rejects " SCENARIO_UNFINISHED_PRODUCERS " together with speculative "
+                       "execution; remove this option");
     }
 }
 

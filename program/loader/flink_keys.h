@@ -17,6 +17,10 @@ struct scenario_node;
 #define SCENARIO_SPECULATION_KEY "execution.batch.speculative.enabled"
 #define SCENARIO_BLOCK_DURATION_KEY "execution.batch.speculative.block-slow-node-duration"
 #define SCENARIO_SQL_PARALLELISM_KEY "table.exec.resource.default-parallelism"
+#define SCENARIO_CONSTRAINT_KEY "jobmanager.partition.hybrid.partition-data-consume-constraint"
+#define SCENARIO_UNFINISHED_PRODUCERS "UNFINISHED_PRODUCERS"
+#define SCENARIO_CHECK_INTERVAL_KEY "slow-task-detector.check-interval"
+#define SCENARIO_LOWER_BOUND_KEY "slow-task-detector.execution-time.baseline-lower-bound"
 #define SCENARIO_RESTART_FAILED_KEY "kubernetes.operator.job.restart.failed"
 #define SCENARIO_REMOTE_TIER_KEY                                                                   \
     "taskmanager.network.hybrid-shuffle.external-remote-tier-factory.class"
@@ -247,5 +251,8 @@ scenario_flink_bind scenario_flink_bind_max_parallelism;
 scenario_flink_bind scenario_flink_bind_slot_limit;
 // Notes whether the JobManager has one remote thread.
 scenario_flink_bind scenario_flink_bind_remote_threads;
+
+// Whether Flink reads this option, and so can reject its value, only with speculative execution.
+bool scenario_flink_needs_speculation(const char *key);
 
 #endif

@@ -135,6 +135,11 @@ static const struct scenario_option rows[] = {
      "Whether the job calls cache(). The runs do not show that its recovery can hang (CACHE-HANG), "
      "but the advice keeps job recovery off.",
      NULL},
+    {SCENARIO_SECTION_JOB, "forbids-speculation", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
+     CONFIG(forbids_speculation), NONE,
+     "Whether a source fails the job under speculative execution, as those of Flink CDC do "
+     "(SPECULATION-SOURCE). The default comes from the job's files.",
+     NULL},
     {SCENARIO_SECTION_JOB, "overwrite", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0, CONFIG(overwrites),
      NONE,
      "Whether publishing replaces the files of a filesystem or Hive table, as INSERT OVERWRITE "
@@ -652,7 +657,7 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_ESTIMATES, "jobmaster-start", SCENARIO_LAW, NULL, 0, 0,
      "{lognormal: {median: 1 s, sigma: 0.4}}", SCENARIO_ASSUMED | SCENARIO_UNKEYED,
      CONFIG(estimates.jobmaster_start), NONE,
-     "With speculative execution: the time that a new JobManager's JobMaster takes to start. If it "
+     "With speculative execution: the time that a JobMaster takes to start in a new JVM. If it "
      "exceeds slow-task-detector.check-interval, no block of a node ends (SPECULATION-HANG).",
      "67 of 125 JobMasters took over 1 s, on a busy machine"},
     {SCENARIO_SECTION_ESTIMATES, "busy-master", SCENARIO_SHARE, NULL, 0, ONE, "40%",

@@ -6,6 +6,7 @@ profile: flink-1.20
 config:
   execution.batch.job-recovery.enabled: true
   execution.batch.speculative.enabled: true
+  restart-strategy.type: exponential-delay
 cluster: {workers: 1, slots: 1, reconnect: 10 ms}
 ha: {detect: 5 s}
 storage: ideal

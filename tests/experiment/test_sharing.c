@@ -54,7 +54,7 @@ static void run_separately(struct selection *s, const struct scenario *scenario,
     int64_t faultless_ns =
         result.state == MODEL_JOB_FINISHED ? result.makespan_ns : MODEL_MAKESPAN_UNKNOWN;
     options.without_faults = false;
-    if (scenario->config.n_faults > 0) {
+    if (model_differs_from_twin(&scenario->config)) {
         assert_int_equal(model_run_beside(&scenario->config, &options, &s->arena, &result), 0);
     }
     // Every run must have the cause that the checks give it.

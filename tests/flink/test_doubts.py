@@ -7,7 +7,7 @@ import unittest
 from drafts import Draft, DraftCase
 from outputs import EXACTLY_ONCE, INTO, KEY, OVERWRITE, RECOVERY, catalog, table
 
-JOBS = 60
+JOBS = 80
 V2 = "SET 'table.exec.iceberg.use-v2-sink' = 'true';\n"
 IMAGE = "kubernetes.container.image.ref"
 RELEASES = ("1.20.1", "1.20.2", "1.20.6", "2.0.1", "2.1.0", "2.3.0")
@@ -43,6 +43,9 @@ def draw_script(draw, release):
                   ", 'fields.n.aggregate-function' = '<sum>'", KEY) + INTO,
             table("hudi", ", 'write.operation' = '<insert>'") + INTO,
             table("<jdbc>") + INTO,
+            table("upsert-kafka", guarantee, KEY) + "INSERT <INTO> <t> SELECT * FROM s;",
+            table("kafka", f", <{EXACTLY_ONCE[2:]}>") + "INSERT INTO <t> SELECT 1;",
+            catalog("paimon") + "TRUNCATE TABLE <t>; INSERT INTO <t> SELECT * FROM s;",
             OFFSETS + table("jdbc", key=KEY) + "INSERT INTO t SELECT * FROM k;",
         )
     )  # fmt: skip
@@ -158,6 +161,68 @@ class Doubts(DraftCase):
         self.assertIn("sink.delivery-guarantee", self.screen(draft))
         self.assertEqual(self.code(draft), 4)
         self.assertEqual(self.code(draft, "--set=job.stages.commit.sink=kafka"), 0)
+
+    def test_a_template_can_stand_for_a_part_of_a_statement(self):
+        kafka = table("kafka", EXACTLY_ONCE)
+        paimon = catalog("paimon")
+        for script in (
+            table("filesystem") + "INSERT {{ params.mode }} t SELECT * FROM s;",
+            kafka + "INSERT INTO ${db}.t SELECT * FROM s;",
+            kafka + "INSERT INTO ${T} SELECT * FROM s;",
+            table("kafka", ", ${KAFKA_OPTIONS}") + INTO,
+            paimon + "TRUNCATE TABLE ${db}.t;" + INTO,
+            paimon + "DROP TABLE IF EXISTS ${T};" + INTO,
+            table("jdbc") + "INSERT INTO other SELECT * FROM ${S};",
+        ):
+            with self.subTest(script):
+                draft = Draft()
+                draft.scenario["faults"] = []
+                draft.options["execution.target"] = "kubernetes-application"
+                draft.script = script
+                self.assertIn("pass the rendered script", self.screen(draft))
+                self.assertEqual(self.code(draft), 4)
+
+    def test_a_template_that_cannot_name_a_risky_table_is_no_doubt(self):
+        for script in (
+            "INSERT INTO ${db}.t SELECT * FROM s;",
+            table("kafka") + "INSERT INTO report_${day} SELECT * FROM s;",
+            catalog("paimon") + "DROP TABLE IF EXISTS tmp_${day};" + INTO,
+        ):
+            with self.subTest(script):
+                draft = Draft()
+                draft.scenario["faults"] = []
+                draft.options["execution.target"] = "kubernetes-application"
+                draft.script = script
+                self.assertEqual(self.code(draft), 0)
+
+    def test_a_second_sink_does_not_hide_an_expiry(self):
+        other = "CREATE TABLE u (n INT) WITH ('connector' = 'kafka');"
+        for timeout_ms, code in (30_000, 4), (86_400_000, 0):
+            timeout = f", 'properties.transaction.timeout.ms' = '{timeout_ms}'"
+            draft = Draft()
+            draft.scenario |= {"flink-release": "2.3.0", "faults": []}
+            draft.options[RECOVERY] = "false"
+            draft.script = (
+                f"{other}{table('kafka', EXACTLY_ONCE + timeout)}"
+                f"EXECUTE STATEMENT SET BEGIN {INTO} INSERT INTO u SELECT * FROM s; END;"
+            )
+            self.assertEqual(self.code(draft), code)
+
+    def test_one_run_does_not_pass_a_sink_that_can_repeat_rows(self):
+        for connector, code in ("kafka", 4), ("filesystem", 0):
+            draft = Draft()
+            draft.scenario |= {"expect": {"allow": ["failed"]}, "faults": []}
+            draft.script = table(connector) + INTO
+            self.assertEqual(self.code(draft, name="check"), code)
+
+    def test_the_hardened_profile_does_not_hide_a_new_release(self):
+        draft = Draft()
+        draft.scenario["profile"] = "hardened"
+        draft.options[IMAGE] = "flink:2.1.1"
+        self.assertIn("the runs use hardened", self.screen(draft))
+        self.assertEqual(self.code(draft, "--why=first", "--runs=10", name="bless"), 0)
+        draft.options[IMAGE] = "flink:1.20.3"
+        self.assertEqual(self.code(draft, name="check"), 4)
 
     def test_a_job_without_a_sink_is_no_doubt(self):
         draft = Draft()

@@ -73,6 +73,12 @@ def source(draft, draw):
     return Pair(draft.scan, "source", {"connector": "filesystem"}, other, "job.sql")
 
 
+def source_events(draft, draw):
+    connector = draw.choice(("mysql-cdc", "dynamic-kafka"))
+    draft.script = f"CREATE TABLE s (n INT) WITH ('connector' = '{connector}');\n{INTO}"
+    return Pair(draft.scenario["job"], "forbids-speculation", True, False, "job.sql")
+
+
 def release_in_image(draft, draw):
     patch = draw.randint(0, 5)
     draft.operate(f"flink:1.20.{patch}")
@@ -179,6 +185,7 @@ PAIRS = {
     "job.overwrite": [overwrite],
     "transaction-timeout": [transaction_timeout],
     "source": [source],
+    "job.forbids-speculation": [source_events],
     "flink-release": [release_in_image, release_in_version, release_in_service],
     "preset": [preset_in_target, preset_in_manifest],
     "ha": [ha_in_option, ha_by_absence],

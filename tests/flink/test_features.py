@@ -260,26 +260,23 @@ class Features(OutputCase):
         self.given(script('specific-offsets'))
         self.assertEqual(self.severity('KAFKA-OFFSETS'), 'note')
 
-    def test_speculation_can_hang_a_recovered_job(self):
+    def test_speculation_can_hang_a_job(self):
         old = 'jobmanager.adaptive-batch-scheduler.speculative.'
+        interval = 'slow-task-detector.check-interval'
         on = {SPECULATION: 'true'}
         self.expect('SPECULATION-HANG', [
-            ['', on], ['', {old + 'enabled': 'true'}],
-            ['', {**on, BLOCK: '1 s'}], [assign(BLOCK, '0 s') + SOURCE, on]], [
-            [''], ['', {**on, **OFF}], ['', {**on, BLOCK: '0 s'}], ['', {**on, BLOCK: '0'}],
-            ['', {**on, old + 'block-slow-node-duration': '0ms'}], [assign(SPECULATION) + SOURCE]])
+            ['', on], ['', {old + 'enabled': 'true'}], ['', {**on, **OFF}],
+            ['', {**on, BLOCK: '1 s'}], ['', {**on, interval: '9 s'}],
+            [assign(BLOCK, '0 s') + SOURCE, on]], [
+            [''], ['', {**on, interval: '10 s'}], ['', {**on, BLOCK: '0 s'}],
+            ['', {**on, BLOCK: '0'}], ['', {**on, old + 'block-slow-node-duration': '0ms'}],
+            [assign(SPECULATION) + SOURCE]])
         self.given('', on)
         self.assertEqual((self.codes(), self.strict()), ((0, 0), (1, 1)))
         self.given('', {**on, **OFF})
-        self.assertEqual(self.advised()[BLOCK], '0 s')
+        self.assertEqual(self.advised()[interval], '30 s')
         self.advise('--write')
         self.assertNotIn('SPECULATION-HANG', self.findings())
-
-    def test_speculation_can_hang_an_uneven_job_without_job_recovery(self):
-        uneven = JOB.replace('duration: 5 min', 'duration: {uniform: {from: 1 min, to: 9 min}}')
-        for job, applies in (uneven, True), (JOB, False):
-            self.given('', {SPECULATION: 'true', **OFF}, job)
-            self.assertEqual('SPECULATION-HANG' in self.findings(), applies)
 
     def test_the_writers_of_iceberg_are_not_its_committer(self):
         committer = '    - {name: commit, parallelism: 1, duration: 1 min, inputs: [{from: write}]}'

@@ -48,12 +48,17 @@ class Speculation(ReleaseCase):
 
 
 class SlowTaskManager(Speculation):
-    def test_only_attempts_that_start_in_its_time_are_slow(self):
+    def test_it_slows_the_work_from_its_start_to_its_end(self):
         stage = EVEN | {'parallelism': 3}
-        for fault, duration_s in (({}, 1500), ({'for': '1 s'}, 700), ({'at': '1 s'}, 1100)):
+        for fault, duration_s in (({}, 1500), ({'for': '50 s'}, 340), ({'at': '1 s'}, 1496),
+                                  ({'at': '90 s', 'for': '100 s'}, 380)):
             self.given([stage], [SLOW | {'target': 0} | fault], {ENABLED: 'false'}, workers=1)
             self.attempts()
-            self.assertEqual(self.cost(), (duration_s, 0))
+            self.assertEqual(self.cost(), (duration_s, 0), fault)
+
+    def test_one_that_meets_no_attempt_tests_nothing(self):
+        self.given([EVEN | {'parallelism': 1}], [SLOW], {ENABLED: 'false'})
+        self.assertIn('Cannot tell', self.screen('run', 'job.yaml', codes=(4,)))
 
     def test_a_very_slow_one_is_no_hang(self):
         self.given([EVEN], [SLOW | {'factor': 1000}], {ENABLED: 'false'})
@@ -122,7 +127,32 @@ class Sweep(Speculation):
         self.given([EVEN], [SLOW], RECOVERY)
         words = 'job.yaml', '--vary', BASELINE + 'multiplier=1.1,6', '--runs=10', '--db=job.db'
         self.assertIn('configuration has baseline-multiplier 1.1', self.screen('sweep', *words))
-        self.assertIn('set baseline-multiplier to 1.1', self.screen('advise', *words))
+        self.assertRegex(self.screen('advise', *words), '[Ss]et baseline-multiplier to 1.1')
+
+    def test_a_setting_that_changes_the_duration_is_judged_by_it(self):
+        stage = {'name': 'a', 'parallelism': 16, 'rerun': 'fresh',
+                 'duration': {'lognormal': {'median': '2 min', 'sigma': 1}}}
+        self.given([stage], [], RECOVERY | RESTARTS | {BASELINE + 'multiplier': 9}, slots=8)
+        for failure in 'crash', 'none', 'scenario':
+            words = ('job.yaml', '--vary', BASELINE + 'multiplier=1.2', f'--failure={failure}',
+                     f'--db={failure}.db')
+            screen = self.screen('sweep', *words)
+            self.assertIn('1.2 recommended', screen)
+            self.assertIn('Failed Duration Change', screen)
+            self.assertEqual('No fault' in screen, failure == 'crash')
+        advice = self.screen('advise', *words)
+        self.assertRegex(advice, r'multiplier to 1\.2\..* The job then takes')
+        self.assertNotIn('Clearly worse', advice)
+
+    def test_the_row_that_turns_speculation_on_gets_its_fix(self):
+        second = EVEN | {'name': 'b', 'inputs': ['a']}
+        self.given([EVEN, second], [SLOW], RECOVERY | RESTARTS | {ENABLED: 'false'}, estimates={})
+        words = 'job.yaml', f'--vary={ENABLED}=false,true', '--failure=scenario', '--db=job.db'
+        screen = self.screen('sweep', *words)
+        self.assertIn('false current', screen.replace('unchanged', 'current'))
+        self.assertIn('true recommended', screen)
+        lines = {line['key']: line['value'] for line in self.user.json('advise', *words)['lines']}
+        self.assertEqual((lines[ENABLED], lines[INTERVAL]), ('true', '30 s'))
 
 
 class Blocks(Speculation):
@@ -173,7 +203,8 @@ class Failures(Speculation):
         self.assertEqual(self.ending(), 'NO-RESTART')
 
     def test_a_crash_loses_both_attempts(self):
-        self.given([EVEN], [SLOW | {'for': '1 s'}, {'at': '200 s', 'kill': 'jobmanager'}], RECOVERY)
+        self.given([EVEN], [SLOW | {'for': '200 s'}, {'at': '200 s', 'kill': 'jobmanager'}],
+                   RECOVERY)
         lost = [attempt[1:] for attempt in self.attempts() if attempt[4] and attempt[1] < 200]
         self.assertEqual(lost, [(0, 200, False, 'running-at-crash'),
                                 (150, 200, True, 'running-at-crash')])
@@ -188,16 +219,111 @@ class Recovery(Speculation):
         self.assertEqual((round(end_s - start_s), cause), (340, 'speculation'))
         self.assertEqual(self.copies('--set=profile=hardened'), [])
 
-    def test_a_lost_timer_hangs_the_job_and_no_blocks_prevent_that(self):
+    def test_a_lost_timer_hangs_the_job_and_a_longer_interval_prevents_that(self):
         last = {'name': 'b', 'parallelism': 1, 'duration': '1 s', 'inputs': ['a']}
-        self.given([FIRST, SKEW, last], [self.CRASH], RECOVERY, workers=1, slots=4)
+        self.given([FIRST, SKEW | {'skewed': True}, last], [self.CRASH], RECOVERY | RESTARTS,
+                   workers=1, slots=4)
         slow_start = '--set=estimates.jobmaster-start=2 s'
         self.assertEqual(self.ending(), 'finished')
         self.assertEqual(self.ending(slow_start), 'SPECULATION-HANG')
         for fix in f'{BLOCK}=0 s', f'{INTERVAL}=4 s':
             self.assertEqual(self.ending(slow_start, f'--set=config.{fix}'), 'finished')
         advice = self.user.json('advise', 'job.yaml', slow_start, '--no-tune', '--runs=10')
-        self.assertEqual({line['key']: line['value'] for line in advice['lines']}[BLOCK], '0 s')
+        lines = {line['key']: line['value'] for line in advice['lines']}
+        self.assertEqual((lines[INTERVAL], BLOCK in lines), ('30 s', False))
+        self.assertNotIn('SPECULATION-HANG', self.rules(f'--set=config.{INTERVAL}=30 s'))
+
+
+class FirstJobMaster(Speculation):
+    def setUp(self):
+        super().setUp()
+        last = {'name': 'b', 'parallelism': 1, 'duration': '1 s', 'inputs': ['a']}
+        self.given([FIRST, SKEW, last], workers=1, slots=4, ha='none',
+                   estimates={'jobmaster-start': '3 s'})
+
+    def test_it_can_lose_its_timer_without_any_fault(self):
+        job = self.user.json('run', 'job.yaml')['job']
+        self.assertEqual((job['outcome'], job['cause']['name']), ('failed', 'SPECULATION-HANG'))
+        self.assertEqual(round(job['makespan_ns'] / 1e9), 400 + 300)
+        self.assertIn('SPECULATION-HANG', self.rules())
+
+    def test_its_twin_keeps_the_timer(self):
+        restarts = '--set=restart-strategy.type=exponential-delay'
+        job = self.user.json('run', 'job.yaml', restarts)['job']
+        self.assertEqual(job['outcome'], 'hung')
+        self.assertLess(job['faultless_makespan_ns'], 500e9)
+
+    def test_a_session_cluster_has_a_warm_jvm(self):
+        self.assertEqual(self.ending('--set=config.execution.target=remote'), 'finished')
+
+
+class Placement(Speculation):
+    def test_speculation_that_cannot_act_passes_the_check(self):
+        stages = [EVEN, EVEN | {'name': 'b', 'inputs': ['a']}]
+        options = RESTARTS | {BASELINE + 'lower-bound': '100 h', BLOCK: '0 s'}
+        bless = 'bless', '--why=first', '--runs=20'
+        for enabled, words in ('false', bless), ('true', ('check',)):
+            self.given(stages, [], options | {ENABLED: enabled}, workers=4, slots=4,
+                       expect={'allow': ['failed', 'hung']})
+            self.user.run(words[0], 'job.yaml', *words[1:], codes=(0,))
+
+
+class Connectors(Speculation):
+    def test_a_source_that_cannot_attribute_events_fails_the_job(self):
+        self.given([EVEN | {'source': {'connector': 'hybrid'}}], options=RESTARTS)
+        self.assertEqual(self.ending(), 'SPECULATION-SOURCE')
+        self.assertEqual(self.ending(f'--set=config.{ENABLED}=false'), 'finished')
+        self.assertIn(f'{ENABLED}: false', self.screen('run', 'job.yaml'))
+
+    def test_no_sweep_turns_speculation_on_for_it(self):
+        self.given([EVEN | {'source': {'connector': 'hybrid'}}], [SLOW], {ENABLED: 'false'})
+        self.assertIn('true avoid', self.screen(
+            'sweep', 'job.yaml', f'--vary={ENABLED}=true', '--failure=scenario', '--db=job.db'))
+
+    def test_paimon_has_the_fix_from_its_first_release(self):
+        for version, ending in ('0.9.0', 'SPECULATION-SOURCE'), ('1.3.1', 'finished'):
+            self.given([EVEN | {'source': {'connector': 'paimon'}}],
+                       options={'pipeline.jars': f'file:///paimon-flink-1.20-{version}.jar'})
+            self.assertEqual(self.ending(), ending)
+
+    def test_the_writers_of_an_older_iceberg_get_no_copies(self):
+        committer = {'name': 'c', 'parallelism': 1, 'duration': '1 s', 'inputs': ['a'],
+                     'sink': 'iceberg'}
+        for version, has_copy in ('1.9.2', False), ('1.10.1', True):
+            jar = f'file:///iceberg-flink-runtime-1.20-{version}.jar'
+            self.given([EVEN, committer], [SLOW], {'pipeline.jars': jar},
+                       **{'flink-release': '1.20.6'})
+            self.assertEqual(bool(self.copies()), has_copy, version)
+
+
+class Postmortem(Speculation):
+    JOB = 'load (69ae1e631a4bf22667fd7384952a6590)'
+    TASK = 'a (1/2) (54aa170dd46634662f6e601d8dace489_84bd33e4b1570c4e7e6286558b60a153_0_0)'
+
+    def postmortem(self, before, after, exception):
+        messages = (f"Initializing job '{self.JOB.replace(' ', "' ")}.", *before,
+                    f"Starting execution of job '{self.JOB.replace(' ', "' ")} under job master "
+                    'id 9726fe736bf7598837aea80d28b1410c.', *after,
+                    f'{self.TASK} switched from SCHEDULED to FAILED on tm.\n{exception}',
+                    f'Job {self.JOB} switched from state RUNNING to FAILING.',
+                    f'Job {self.JOB} switched from state FAILING to FAILED.')
+        self.user.write('jobmanager.log', ''.join(
+            f'2027-01-09 10:{minute:02}:00,000 INFO  a.JobMaster [] - {message}\n'
+            for minute, message in enumerate(messages)))
+        return self.screen('postmortem', 'jobmanager.log')
+
+    def test_a_block_without_a_timer_is_the_cause_of_missing_slots(self):
+        discarded = ('The rpc endpoint a.JobMaster has not been started yet. Discarding message '
+                     'LocalFencedMessage(97, a.RunAsync@4) until processing is started.')
+        blocked = 'Newly added 1 blocked nodes. Total 1 blocked nodes currently.'
+        timeout = 'a.TimeoutException: Pending slot request timed out in slot pool.'
+        self.assertIn(f'{INTERVAL}: 30 s', self.postmortem([discarded], [blocked], timeout))
+        self.assertNotIn('SPECULATION-HANG', self.postmortem([], [blocked], timeout))
+
+    def test_a_source_that_cannot_attribute_events_needs_speculation_off(self):
+        screen = self.postmortem([], [], 'a.IllegalStateException: The split enumerator A must '
+                                 'implement SupportsHandleExecutionAttemptSourceEvent to be used')
+        self.assertIn(f'{ENABLED}: false', screen)
 
 
 class Input(Speculation):
@@ -206,10 +332,24 @@ class Input(Speculation):
         for key, value in ((INTERVAL, '0 s'), (BASELINE + 'ratio', 1), (BASELINE + 'ratio', -0.1),
                            (BASELINE + 'multiplier', 0), (BLOCK, '-1 s'), (ATTEMPTS, 'two'),
                            (ENABLED, 'yes')):
-            self.user.write('flink.yaml', f'parallelism.default: 2\n{key}: {value}\n')
+            self.user.write('flink.yaml',
+                            f'{ENABLED if key != ENABLED else "a.b"}: true\n{key}: {value}\n')
             self.assertRegex(self.screen('run', 'job.yaml', '--config=flink.yaml', codes=(2,)),
                              r'flink\.yaml:2:\d+')
             self.assertIn('BAD-VALUE', self.errors('flink.yaml'))
+
+    def test_such_a_value_is_ignored_without_speculation(self):
+        self.given([EVEN], options={ENABLED: 'false', BASELINE + 'ratio': '1.0'})
+        self.assertEqual(self.ending(), 'finished')
+        self.assertNotIn('BAD-VALUE', self.rules())
+
+    def test_flink_rejects_speculation_with_unfinished_producers(self):
+        key = 'jobmanager.partition.hybrid.partition-data-consume-constraint'
+        self.user.write('flink.yaml', f'{ENABLED}: true\n{key}: UNFINISHED_PRODUCERS\n')
+        self.assertIn('BAD-VALUE', self.errors('flink.yaml'))
+        self.given([EVEN], options={key: 'UNFINISHED_PRODUCERS'})
+        self.assertIn('UNFINISHED_PRODUCERS', self.screen('run', 'job.yaml', codes=(2,)))
+        self.assertEqual(self.ending(f'--set=config.{ENABLED}=false'), 'finished')
 
     def test_a_source_cannot_be_skewed(self):
         self.given([EVEN | {'skewed': True}])

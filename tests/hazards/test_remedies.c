@@ -141,6 +141,8 @@ static const char *const configured[][2] = {
     {"RESTART-LIMIT", "restart-strategy.type: exponential-delay"},
     {"SPECULATION-HANG", KEY_HA_TYPE ": zookeeper\n" KEY_RECOVERY ": true\n"
                                      "execution.batch.speculative.enabled: true"},
+    {"SPECULATION-SOURCE", "execution.batch.speculative.enabled: true\n"
+                           "pipeline.jars: file:///flink-sql-connector-mysql-cdc-3.2.0.jar"},
 };
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))

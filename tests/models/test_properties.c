@@ -483,6 +483,8 @@ static void scale_config(struct model_test *t)
                               &c->timeouts.tcp_timeout_ns,
                               &c->timeouts.store_stop_ns,
                               &c->timeouts.shutdown_ns,
+                              &c->timeouts.slot_idle_ns,
+                              &c->timeouts.slot_request_ns,
                               &c->restart.delay_ns,
                               &c->restart.interval_ns,
                               &c->restart.delay_max_ns,
@@ -592,8 +594,8 @@ static void check_idle_worker(const struct drawn *d, struct failure *f)
     build_constant(d, &more);
     few.config.cluster.slots = more.config.cluster.slots = 200;
     more.config.cluster.workers++;
-    // A speculative attempt prefers another worker than that of the slow one.
-    few.config.speculation.enabled = more.config.speculation.enabled = false;
+    // A block sends the attempts to the other workers, so the last one would not be idle.
+    few.config.speculation.block_ns = more.config.speculation.block_ns = 0;
     // The trigger `during` counts librecoup's steps, and an idle worker's report is one.
     for (uint32_t i = 0; i < few.config.n_faults; i++)
         if (few.faults[i].process == MODEL_PROCESS_WORKER || few.faults[i].node_workers > 0 ||

@@ -80,6 +80,28 @@ static void describe_decision(const struct advice *advice, const char *subject,
                                   : "it could then repeat rows");
 }
 
+static void describe_durations(const struct advice *advice, struct util_text *text)
+{
+    const bool has_faults = advice_has_type(advice, SCENARIO_FAILURE_SCENARIO) &&
+                            advice->job.scenario.config.n_faults > 0;
+    const enum scenario_failure_type types[] = {has_faults ? SCENARIO_FAILURE_SCENARIO : NONE,
+                                                SCENARIO_FAILURE_KILLED};
+    const char *const leads[] = {has_faults ? " With its own faults, the job then takes"
+                                            : " The job then takes",
+                                 ", and with a JobManager crash"};
+
+    for (size_t i = 0; i < sizeof(types) / sizeof(types[0]); i++) {
+        const struct stats_difference *change =
+            &advice->effects[types[i]].change.costs[RUN_COST_MAKESPAN];
+        const struct util_unit unit = util_time_unit(change->baseline_mean);
+
+        util_text_format(text, "%s %s instead of %s", leads[i],
+                         advice_amount(unit, change->baseline_mean + change->mean).text,
+                         advice_amount(unit, change->baseline_mean).text);
+    }
+    util_text_char(text, '.');
+}
+
 static void describe_gain(const struct advice *advice, struct util_text *text)
 {
     const struct advice_effect *crash = &advice->effects[SCENARIO_FAILURE_KILLED];
@@ -90,6 +112,11 @@ static void describe_gain(const struct advice *advice, struct util_text *text)
     const struct advice_words after =
         advice_amount(unit, advice->rows[advice->chosen].lost_ns[SCENARIO_FAILURE_KILLED]);
 
+    // Lost work would then tell only the price of the gain.
+    if (advice_has_tuning(advice) && advice->compares_durations) {
+        describe_durations(advice, text);
+        return;
+    }
     util_text_format(text, " A JobManager crash %sloses %s of work",
                      advice->plan.n_findings > 0 ? "then " : "", after.text);
     // A job that never finishes loses little work only because it does little.

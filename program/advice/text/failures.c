@@ -27,8 +27,11 @@ static bool costs_more(const struct advice *advice, enum scenario_failure_type t
         shown == advice->chosen ? advice->effects[type].change
                                 : advise_compare_job(advice->rows[ADVICE_AS_WRITTEN].cells.of[type],
                                                      advice->rows[shown].cells.of[type], 0);
+    // A faster job can have a longer delay and more lost work, and still end sooner.
+    const bool ends_sooner = advice->compares_durations && advice_has_tuning(advice) &&
+                             change.costs[RUN_COST_MAKESPAN].mean < 0;
 
-    return change.costs[cost].clear &&
+    return !ends_sooner && change.costs[cost].clear &&
            change.costs[cost].mean >= NOTABLE_NS * (1 - change.spared_share);
 }
 

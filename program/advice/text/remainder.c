@@ -116,7 +116,7 @@ static void add_usual_run(const struct advice *advice, struct document *document
     const struct run_spread *after = usual->recommended.costs;
     struct util_text text = {0};
     char size[UTIL_UNITS_SIZE];
-    if (fabs(stats_slowdown(&usual->change)) >= 0.01) {
+    if (fabs(stats_slowdown(&usual->change)) > STATS_SAME_DURATION) {
         const enum run_cost cost = RUN_COST_FAULTLESS;
         util_text_format(&text, "%s takes %s instead of %s", lead,
                          run_mean(NULL, cost, &after[cost]).text,

@@ -235,11 +235,10 @@ static int collect_axes(const struct cli_arguments *arguments, bool is_printed,
 // `given` is the failure of --failure, or NULL.
 static int check_failure(const struct advise_job *job, const struct scenario_failure *given)
 {
-    bool varies_list = advise_job_varies(job, "faults");
     if (given != NULL && given->type != job->input.failure.type) {
         cli_complain("warning: --failure is not used, because --vary faults lists all faults");
     }
-    if (job->input.failure.type == SCENARIO_FAILURE_SCENARIO && !varies_list &&
+    if (job->input.failure.type == SCENARIO_FAILURE_SCENARIO && job->input.n_vary == 0 &&
         job->scenario.config.n_faults == 0) {
         cli_complain("--failure scenario: this job has no faults; add one, or select another type");
         return CLI_USAGE;
@@ -279,8 +278,8 @@ static int open_job(struct cli_sweeper *sweeper, bool is_printed)
     struct advise_job *job = sweeper->proposal->job;
     int code = collect_axes(advisor->shared.arguments, is_printed, &sweeper->vary);
 
-    if (input.failure.type == SCENARIO_FAILURE_NONE) {
-        cli_complain("--failure none leaves nothing to tune; every sweep includes that run's I/O");
+    if (input.failure.type == SCENARIO_FAILURE_NONE && sweeper->vary.n_sets == 0) {
+        cli_complain("--failure none needs --vary, because the default settings act on failures");
         code = CLI_USAGE;
     }
     input.vary = sweeper->vary.sets;

@@ -13,6 +13,7 @@
 #include "commands/check/owner.h"
 #include "commands/check/paired.h"
 #include "commands/check/unsimulated.h"
+#include "experiment/run/findings.h"
 #include "models/version.h"
 #include "util/shell.h"
 #include "util/shown.h"
@@ -347,8 +348,8 @@ static void check_file_values(const struct check *check, struct check_item *item
     report->has_hidden_change =
         check_file_values_text(&item->scenario, &item->baseline, &report->details);
     if (report->has_hidden_change && report->code == CHECK_CODE_DONE) {
-        util_text_add(&report->details, "to follow the files, remove that key from the "
-                                        "scenario, or give it the new value\n");
+        util_text_add(&report->details,
+                      "to follow the files, give that key of the scenario the new value\n");
         tell_bless(check, item, "to keep the scenario's value: ", 0);
     }
     util_json_key(json, "hidden_changes");
@@ -371,7 +372,14 @@ static void tell_owner(const struct check *check, struct check_item *item)
     }
 }
 
-// Decides for an item that has not failed. Without a baseline, only a written `expect` can pass.
+// One run can meet a written `expect`. But only the runs of all failure types show whether a sink
+// repeats its rows.
+static bool can_pass_alone(const struct scenario *scenario)
+{
+    return scenario->expects && !run_findings_need_all_failures(scenario);
+}
+
+// Decides for an item that has not failed.
 static enum util_verdict judge_doubts(const struct check *check, struct check_item *item,
                                       bool has_unmodelled_change)
 {
@@ -382,7 +390,8 @@ static enum util_verdict judge_doubts(const struct check *check, struct check_it
     }
     if (item->other_owner != NULL) {
         put_first(report, "the scenario has no baseline of its own");
-    } else if (item->lacks_baseline && (!item->scenario.expects || check->options.strict)) {
+    } else if (item->lacks_baseline &&
+               (check->options.strict || !can_pass_alone(&item->scenario))) {
         put_first(report, "the scenario has no baseline");
         tell_bless(check, item, "record one: ", 0);
     } else if (report->has_untested_bound) {

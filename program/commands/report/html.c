@@ -3,6 +3,7 @@
 // The report as one page that opens offline and is complete without scripts. It has the answer
 // and the options, and then the sweep's tables with a chart. Further charts and the details are
 // collapsed.
+#define _POSIX_C_SOURCE 200809L
 #include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
@@ -219,6 +220,25 @@ static void screen(struct html *page)
 
 // --- collapsed sections --------------------------------------------------------------------------
 
+static void list_copies(struct html *page, const struct timeline *lanes)
+{
+    struct util_text lines = {0};
+    char *rest = NULL;
+
+    timeline_describe_copies(lanes, &page->overview->focus, &lines);
+    if (lines.size > 0) {
+        add(page, "<ul class=\"aside\">\n");
+        for (const char *line = strtok_r(lines.data, "\n", &rest); line != NULL;
+             line = strtok_r(NULL, "\n", &rest)) {
+            add(page, "<li>");
+            escaped(page, line);
+            add(page, "</li>\n");
+        }
+        add(page, "</ul>\n");
+    }
+    util_text_release(&lines);
+}
+
 static void timeline(struct html *page)
 {
     struct timeline *lanes = util_calloc(1, sizeof(*lanes));
@@ -232,6 +252,7 @@ static void timeline(struct html *page)
                        ". The dashed line marks the end of the job.",
                        lanes->lanes[0].seed);
         (void)figure(page, &request, caption);
+        list_copies(page, lanes);
     }
     if (why.size > 0) {
         add(page, "<p class=\"aside\">No timeline: ");
@@ -239,6 +260,7 @@ static void timeline(struct html *page)
         add(page, "</p>\n");
     }
     util_text_release(&why);
+    timeline_release(lanes);
     free(lanes);
 }
 

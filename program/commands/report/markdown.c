@@ -66,6 +66,7 @@ static bool svg_of_timeline(const struct figure_focus *focus, struct drawing *dr
         timeline_draw(timeline, focus, drawing);
     }
     util_text_release(&reason);
+    timeline_release(timeline);
     free(timeline);
     return made;
 }

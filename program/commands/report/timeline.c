@@ -36,10 +36,23 @@ static const struct run_observation *run_of(const struct grid_point *point, uint
     return NULL;
 }
 
-// The run in the middle, by lost work, of those with a failover that both points have: of those
-// that lose more at the worst point, where there are any.
+typedef bool pair_test(const struct run_observation *worst, const struct run_observation *best);
+
+static bool has_failover(const struct run_observation *worst, const struct run_observation *best)
+{
+    (void)best;
+    return worst->has_failover;
+}
+
+static bool have_finished(const struct run_observation *worst, const struct run_observation *best)
+{
+    return run_has_finished(worst) && run_has_finished(best);
+}
+
+// The run in the middle, by lost work, of those that both points have and that pass the test: of
+// those that lose more at the worst point, where there are any.
 static const struct run_observation *typical(const struct grid_point *worst,
-                                             const struct grid_point *best)
+                                             const struct grid_point *best, pair_test *is_shown)
 {
     size_t room = (size_t)worst->n_runs + 1;
     double *lost = util_calloc(2 * room, sizeof(*lost)); // those that differ, then the others
@@ -55,7 +68,7 @@ static const struct run_observation *typical(const struct grid_point *worst,
         while (j < best->n_runs && best->runs[j].seed < run->seed) {
             j++;
         }
-        if (run->has_failover && j < best->n_runs && best->runs[j].seed == run->seed) {
+        if (j < best->n_runs && best->runs[j].seed == run->seed && is_shown(run, &best->runs[j])) {
             uint32_t same = here > (double)best->runs[j].costs[RUN_COST_LOST_WORK] ? 0 : 1;
 
             lost[same * room + n[same]] = here;
@@ -88,11 +101,13 @@ static void gather(void *context, const struct sim_trace_record *record)
         record->args_count < 4) {
         return;
     }
-    work = record->args_count > 4       ? TIMELINE_COPY
-           : record->arg_values[3] != 0 ? TIMELINE_LOST
-           : record->arg_values[1] > 0  ? TIMELINE_AGAIN
-                                        : TIMELINE_KEPT;
-    g->lane->has_copies = g->lane->has_copies || work == TIMELINE_COPY;
+    const bool is_lost = record->arg_values[3] != 0;
+
+    work = run_is_copy(record)         ? (is_lost ? TIMELINE_COPY_LOST : TIMELINE_COPY_WON)
+           : is_lost                   ? TIMELINE_LOST
+           : record->arg_values[1] > 0 ? TIMELINE_AGAIN
+                                       : TIMELINE_KEPT;
+    run_copies_count(&g->lane->copies, record);
     for (uint32_t b = (uint32_t)fmin((double)record->time_ns / width, TIMELINE_BINS);
          b < TIMELINE_BINS; b++) {
         double from = fmax(b * width, (double)record->time_ns);
@@ -184,10 +199,14 @@ bool timeline_make(struct timeline *timeline, const struct figure_focus *focus,
     const struct grid *grid = focus->grid;
     const struct grid_point *worst = &grid->points[focus->contrast];
     const struct grid_point *best = &grid->points[focus->center];
-    const struct run_observation *run;
+    const struct run_observation *run = NULL;
 
     memset(timeline, 0, sizeof(*timeline));
-    run = typical(worst, best);
+    // Copies need no failover, and a run that hangs early shows none.
+    if (worst->causes[MODEL_CAUSE_SPECULATION] > 0 || best->causes[MODEL_CAUSE_SPECULATION] > 0) {
+        run = typical(worst, best, have_finished);
+    }
+    run = run != NULL ? run : typical(worst, best, has_failover);
     timeline->lanes[0].point = focus->contrast;
     timeline->lanes[1].point = focus->center;
     if (run == NULL) {
@@ -211,10 +230,33 @@ bool timeline_make(struct timeline *timeline, const struct figure_focus *focus,
     return true;
 }
 
+void timeline_describe_copies(const struct timeline *timeline, const struct figure_focus *focus,
+                              struct util_text *text)
+{
+    for (uint32_t i = 0; i < timeline->n_lanes; i++) {
+        const struct timeline_lane *lane = &timeline->lanes[i];
+
+        for (uint32_t k = 0; k < lane->copies.n_stages; k++) {
+            figure_name_point(focus, lane->point, text);
+            util_text_add(text, ", stage ");
+            run_copies_describe(&lane->copies.stages[k], text);
+            util_text_char(text, '\n');
+        }
+    }
+}
+
+void timeline_release(struct timeline *timeline)
+{
+    run_copies_release(&timeline->lanes[0].copies);
+    run_copies_release(&timeline->lanes[1].copies);
+}
+
 // --- drawing -------------------------------------------------------------------------------------
 
-static const char *const work_classes[TIMELINE_WORK] = {"kept", "rerun", "lost", "copy"};
-static const char *const work_names[TIMELINE_WORK] = {"kept", "rerun", "lost", "copy"};
+static const char *const work_classes[TIMELINE_WORK] = {"kept", "rerun", "lost", "copy-won",
+                                                        "copy-lost"};
+static const char *const work_names[TIMELINE_WORK] = {"kept", "rerun", "lost", "copy won",
+                                                      "copy lost"};
 
 // One kind of work as an area upon those below it.
 static void draw_area(struct drawing *drawing, const struct timeline_lane *lane,
@@ -320,24 +362,36 @@ static void draw_lane(const struct timeline *timeline, const struct figure_focus
     }
 }
 
-static void draw_legend(const struct timeline *timeline, struct drawing *drawing)
+// Returns the number of words.
+static uint32_t list_legend(const struct timeline *timeline, const char **words)
 {
     const bool has_copies =
-        timeline->lanes[0].has_copies || timeline->lanes[timeline->n_lanes - 1].has_copies;
+        timeline->lanes[0].copies.n_stages > 0 || timeline->lanes[1].copies.n_stages > 0;
+    const uint32_t n = has_copies ? TIMELINE_WORK : TIMELINE_COPY_WON;
+
+    memcpy(words, work_names, n * sizeof(*words));
+    words[n] = "outage";
+    return n + 1;
+}
+
+static void draw_legend(const char *const *words, uint32_t n, struct drawing *drawing)
+{
     struct drawing_legend legend;
 
     drawing_legend_begin(&legend, 0, 12);
-    for (uint32_t w = 0; w < (has_copies ? TIMELINE_WORK : TIMELINE_COPY); w++) {
-        drawing_legend_add(drawing, &legend, 0, work_classes[w], work_names[w]);
+    for (uint32_t i = 0; i < n; i++) {
+        drawing_legend_add(drawing, &legend, 0, i + 1 < n ? work_classes[i] : "down", words[i]);
     }
-    drawing_legend_add(drawing, &legend, 0, "down", "outage");
 }
 
 void timeline_draw(const struct timeline *timeline, const struct figure_focus *focus,
                    struct drawing *drawing)
 {
     double lane = drawing->width > 500 ? 130 : 110;
-    double top = 72;
+    const char *words[TIMELINE_WORK + 1];
+    const uint32_t n_words = list_legend(timeline, words);
+    double top = 72 + drawing_legend_height(drawing->width, words, n_words) -
+                 drawing_legend_height(drawing->width, words, 1);
     double gap = 66;
     double bottom = top + timeline->n_lanes * lane + (timeline->n_lanes - 1) * gap;
     struct util_scale x;
@@ -356,7 +410,7 @@ void timeline_draw(const struct timeline *timeline, const struct figure_focus *f
     }
     util_scale_span(&x, 46, drawing->width - 14);
     drawing_begin(drawing, bottom + 46, label);
-    draw_legend(timeline, drawing);
+    draw_legend(words, n_words, drawing);
     for (uint32_t i = 0; i < timeline->n_lanes; i++) {
         double from = top + i * (lane + gap);
 

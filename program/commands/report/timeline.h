@@ -6,12 +6,19 @@
 #define RECOUP_COMMANDS_REPORT_TIMELINE_H
 
 #include "charts/figures.h"
+#include "experiment/run/copies.h"
 #include "models/outcome.h"
 
 #define TIMELINE_BINS 240u
 
-// A speculative copy counts as TIMELINE_COPY, whether it wins or is lost.
-enum timeline_work { TIMELINE_KEPT, TIMELINE_AGAIN, TIMELINE_LOST, TIMELINE_COPY, TIMELINE_WORK };
+enum timeline_work {
+    TIMELINE_KEPT,
+    TIMELINE_AGAIN,
+    TIMELINE_LOST,
+    TIMELINE_COPY_WON,
+    TIMELINE_COPY_LOST,
+    TIMELINE_WORK
+};
 
 struct timeline_outage {
     int64_t at_ns;
@@ -26,7 +33,7 @@ struct timeline_lane {
     enum model_outcome outcome;
     int64_t makespan_ns;
     int64_t lost_ns;
-    bool has_copies;
+    struct run_copies copies;
     double slots[TIMELINE_WORK][TIMELINE_BINS]; // in use, on average over a bin
     double slots_most;
     uint32_t n_outages; // may be more than are kept
@@ -40,10 +47,14 @@ struct timeline {
 };
 
 // Simulates the runs. False where there is nothing to draw; `why` says in a sentence what is
-// missing.
+// missing. The timeline must be released in any case.
 bool timeline_make(struct timeline *timeline, const struct figure_focus *focus,
                    struct util_text *why);
 void timeline_draw(const struct timeline *timeline, const struct figure_focus *focus,
                    struct drawing *drawing);
+// Appends a line for each stage of each lane that has speculative copies.
+void timeline_describe_copies(const struct timeline *timeline, const struct figure_focus *focus,
+                              struct util_text *text);
+void timeline_release(struct timeline *timeline);
 
 #endif

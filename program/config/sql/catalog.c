@@ -165,6 +165,9 @@ void sql_read_catalog_change(struct scanner *s, struct sql_token first)
         struct symbol *symbol = sql_qualified(s, name);
         bool needs_absence = sql_is(first, "CREATE") && !is_conditional && !symbol->is_dropped &&
                              !database_of(s, name)->is_dropped;
+        if (sql_is(kind, "TABLE") && (replaces || sql_is(first, "DROP TRUNCATE"))) {
+            sql_list_name(s, &s->deletions, name);
+        }
         if (replaces || sql_is(first, "DROP")) {
             symbol->deletion = current_place(s);
             symbol->is_dropped |= !replaces;
@@ -178,7 +181,7 @@ void sql_read_catalog_change(struct scanner *s, struct sql_token first)
     }
     if (sql_is(first, "CREATE REPLACE") && sql_is(kind, "TABLE") &&
         sql_is(sql_find_query(rest), "AS")) {
-        sql_read_sink(s, target, false);
+        sql_read_sink(s, target, SQL_APPENDS);
     }
 }
 
@@ -265,7 +268,7 @@ void sql_note_write(struct scanner *s, struct name name, const struct table *tab
     const struct scenario_connector *connector =
         own != NULL && !table->is_ambiguous ? scenario_connectors_find_sql(own) : NULL;
     // A catalog has only the definition of a table in Kafka, a database or a plain folder.
-    if (s->result->deletion.line != 0 ||
+    if ((s->result->deletion.line != 0 && !s->result->is_deletion_open) ||
         (own != NULL && (connector == NULL || !connector->has_catalog))) {
         return;
     }
@@ -281,7 +284,13 @@ void sql_note_write(struct scanner *s, struct name name, const struct table *tab
     for (size_t i = 0; i < sizeof(deletions) / sizeof(deletions[0]); i++) {
         if (deletions[i].line != 0) {
             s->result->deletion = deletions[i];
+            s->result->is_deletion_open = false;
             return;
         }
+    }
+    const struct listed_name *open = is_mapping ? NULL : sql_find_open_match(s, s->deletions, name);
+    if (open != NULL) {
+        s->result->deletion = open->place;
+        s->result->is_deletion_open = true;
     }
 }

@@ -54,6 +54,12 @@ struct name {
     uint32_t parts;
 };
 
+struct listed_name {
+    struct name name;
+    struct config_place place;
+    const struct listed_name *previous;
+};
+
 enum clause { CLAUSE_OTHER, CLAUSE_WITH, CLAUSE_SELECT, CLAUSE_FROM };
 
 // A query, or a pair of parentheses in it.
@@ -81,6 +87,8 @@ struct scanner {
     const struct config_assignment *precommit_sets; // in force after the statements so far
     struct changing_calls in_statement, in_definitions;
     struct config_symbols *proctime_columns; // by name; they count only where a statement uses them
+    // The defined tables whose sink or source can damage rows, and the tables deleted so far.
+    const struct listed_name *risky_sinks, *input_formats, *deletions;
     struct level *levels;
     uint32_t depth, capacity;
 };
@@ -97,6 +105,19 @@ const char *sql_find_option(struct scanner *s, const char *from, const char *key
 // Whether the value of an option that Recoup expects to be a word, and which may be NULL, is filled
 // in later, as ${MODE} or {{ mode }} is.
 bool sql_is_template(const char *value);
+
+// Whether a token is or contains a variable of a template outside a string.
+bool sql_has_variable(struct sql_token token);
+// Whether a part of a name has such a variable.
+bool sql_is_open_name(struct name name);
+// Adds a name to a list, with the place of the current statement.
+void sql_list_name(struct scanner *s, const struct listed_name **list, struct name name);
+// Returns an item that is the same table for some values of the variables of the two names, or
+// NULL.
+const struct listed_name *sql_find_open_match(struct scanner *s, const struct listed_name *list,
+                                              struct name name);
+// Whether a variable stands for whole options of a table.
+bool sql_has_open_options(const struct table *table);
 
 // Lays the options at `from` over those of a table or catalog.
 void sql_add_options(struct scanner *s, struct table *table, const char *from);
@@ -135,7 +156,9 @@ enum key_kind sql_judge_key(struct scanner *s, const struct table *table, struct
 // notes that, with the key of a stage that can stand for the option.
 const char *sql_read_sink_option(struct scanner *s, const struct table *table, const char *key,
                                  const char *remedy, struct config_sink *sink);
+enum sql_write { SQL_APPENDS, SQL_OVERWRITES, SQL_MAY_OVERWRITE };
+
 // Adds the table at `target` to the sinks.
-void sql_read_sink(struct scanner *s, struct sql_token target, bool overwrites);
+void sql_read_sink(struct scanner *s, struct sql_token target, enum sql_write write);
 
 #endif

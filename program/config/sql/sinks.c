@@ -176,11 +176,30 @@ static void add_sink(struct scanner *s, struct name name, const struct table *ta
     (*link)->tables = written;
 }
 
-void sql_read_sink(struct scanner *s, struct sql_token target, bool overwrites)
+static void note_open_statement(struct scanner *s, struct name name, const struct table *table,
+                                enum sql_write write, struct config_sink *sink)
+{
+    const bool may_damage =
+        !sink->keeps_no_rows &&
+        (sink->connector == NULL || sink->connector->writer != SCENARIO_WRITER_PUBLISHED);
+
+    if (write == SQL_MAY_OVERWRITE && !sink->keeps_no_rows) {
+        note_template(sink, "kind of INSERT", NULL);
+    }
+    if (may_damage && sql_has_open_options(table)) {
+        note_template(sink, "list of options", "sink");
+    }
+    if (table->options->previous == NULL && sql_find_open_match(s, s->risky_sinks, name) != NULL) {
+        note_template(sink, "table name", "sink");
+    }
+}
+
+void sql_read_sink(struct scanner *s, struct sql_token target, enum sql_write write)
 {
     struct name name = sql_take_name(s, &target);
     struct table table = sql_qualified(s, name)->table;
-    struct config_sink sink = {.overwrites = overwrites, .place = {s->path, s->position.line}};
+    struct config_sink sink = {.overwrites = write == SQL_OVERWRITES,
+                               .place = {s->path, s->position.line}};
     sql_add_options(s, &table, target.hint);
     const char *identifier = sql_read_sink_option(s, &table, "connector", "sink", &sink);
     // A table of the legacy factories is not one of its catalog, nor of today's connector.
@@ -199,6 +218,7 @@ void sql_read_sink(struct scanner *s, struct sql_token target, bool overwrites)
     sink.is_described = table.is_described;
     read_write_mode(s, &sql_catalog_of(s, name.catalog)->table, &table, &sink);
     read_key(s, &table, target, &sink);
+    note_open_statement(s, name, &table, write, &sink);
     add_sink(s, name, &table, &sink);
     sql_note_write(s, name, &table, target);
 }

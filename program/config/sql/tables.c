@@ -64,6 +64,21 @@ static bool add_named(struct scanner *s, struct config_source **list, const char
     return named != NULL;
 }
 
+// A name with a variable may stand for one of these tables.
+static void list_risks(struct scanner *s, struct name name)
+{
+    const char *identifier = sql_option_of(s, &sql_qualified(s, name)->table, "connector");
+    const struct scenario_connector *connector =
+        identifier != NULL ? scenario_connectors_find_sql(identifier) : NULL;
+
+    if (connector != NULL && connector->writer != SCENARIO_WRITER_PUBLISHED) {
+        sql_list_name(s, &s->risky_sinks, name);
+    }
+    if (connector != NULL && connector->source == SCENARIO_SOURCE_INPUT_FORMAT) {
+        sql_list_name(s, &s->input_formats, name);
+    }
+}
+
 // `kind` is TABLE, VIEW or CATALOG. A table without a connector has that of the table which it is
 // LIKE or was renamed from, or else that of its catalog.
 static void read_definition(struct scanner *s, struct sql_token kind)
@@ -89,6 +104,7 @@ static void read_definition(struct scanner *s, struct sql_token kind)
         at->kind = sql_is(rest, "RESET") ? SCENARIO_SOURCE_UNKNOWN : at->kind;
     }
     sql_define_table(s, name, parent, rest);
+    list_risks(s, name);
     sql_qualified(s, name)->is_defined = true;
 }
 
@@ -147,6 +163,21 @@ static void note_offset_commit(struct scanner *s, struct name name, const char *
     }
 }
 
+// The incremental sources of Flink CDC are the default except for PostgreSQL and MongoDB.
+static void note_source_events(struct scanner *s, const struct table *table, const char *identifier)
+{
+    const char *incremental = sql_option_of(s, table, "scan.incremental.snapshot.enabled");
+    const bool is_cdc =
+        util_ends_with(identifier, "-cdc") &&
+        (incremental != NULL ? strcasecmp(incremental, "false") != 0
+                             : config_is_one_of(identifier, "mysql-cdc oracle-cdc sqlserver-cdc "
+                                                            "db2-cdc"));
+    if (is_cdc || strcasecmp(identifier, "dynamic-kafka") == 0) {
+        s->result->unattributed_source = (struct config_named_place){
+            is_cdc ? "a source of Flink CDC" : "DynamicKafkaSource", {s->path, s->position.line}};
+    }
+}
+
 static void note_open_source(struct scanner *s, struct name name, const char *hint)
 {
     struct table table = sql_qualified(s, name)->table;
@@ -158,8 +189,13 @@ static void note_open_source(struct scanner *s, struct name name, const char *hi
     const struct scenario_connector *connector =
         identifier != NULL ? scenario_connectors_find_sql(identifier) : NULL;
     const char *key = connector != NULL ? connector->source_option : NULL;
+    if (identifier != NULL) {
+        note_source_events(s, &table, identifier);
+    }
     if (s->result->open_source.line == 0 &&
-        (sql_is_template(identifier) ||
+        (sql_is_template(identifier) || (key != NULL && sql_has_open_options(&table)) ||
+         (sql_symbol_of(s, name.table)->definitions == NULL &&
+          sql_find_open_match(s, s->input_formats, name) != NULL) ||
          (key != NULL &&
           (sql_is_template(sql_option_of(s, &table, key)) || sql_symbol_of(s, key)->is_open)))) {
         s->result->open_source = (struct config_place){s->path, s->position.line};
@@ -221,6 +257,17 @@ static void enter(struct scanner *s, uint32_t depth, const char *start, enum cla
     s->levels[s->depth = depth] = (struct level){start, clause, NULL};
 }
 
+// `word` follows INSERT.
+static void read_insert(struct scanner *s, struct sql_token word)
+{
+    if (sql_is(word, "INTO OVERWRITE") || sql_has_variable(word)) {
+        sql_read_sink(s, sql_skip(sql_token_at(word.end), "TABLE"),
+                      sql_is(word, "INTO")        ? SQL_APPENDS
+                      : sql_is(word, "OVERWRITE") ? SQL_OVERWRITES
+                                                  : SQL_MAY_OVERWRITE);
+    }
+}
+
 static void read_query(struct scanner *s, struct sql_token token)
 {
     bool is_table = false; // the token is in a table's place
@@ -246,9 +293,7 @@ static void read_query(struct scanner *s, struct sql_token token)
             // Hive's dialect can put FROM before INSERT.
             level->clause = sql_is(before, "DISTINCT") ? level->clause : CLAUSE_FROM;
         } else if (sql_is(before, "INSERT")) {
-            if (sql_is(token, "INTO OVERWRITE")) {
-                sql_read_sink(s, sql_skip(next, "TABLE"), sql_is(token, "OVERWRITE"));
-            }
+            read_insert(s, token);
         } else if (level->clause == CLAUSE_WITH && sql_is(before, "WITH ,")) {
             level->expression = sql_symbol_of(s, sql_text(s->memory, token));
         } else if (is_table && sql_is_name(token) && !sql_is(token, "TABLE LATERAL")) {
@@ -311,13 +356,14 @@ static void read_statement(struct scanner *s, struct sql_token first, bool defin
         if (*path.at != '\'') { // Hive's dialect needs no quotes
             path.end = path.at + strcspn(path.at, ";\n");
         }
-        config_note_iceberg_jars(sql_text(s->memory, path), &s->result->iceberg);
+        config_note_jars(sql_text(s->memory, path),
+                         (struct config_place){s->path, s->position.line}, &s->result->jars);
     } else if (defines && kind.at != first.at && sql_is(kind, "TABLE VIEW CATALOG")) {
         sql_count_changing_calls(s, kind, true);
         read_definition(s, kind);
     } else if (!defines && !sql_is(first, "SHOW DESC DESCRIBE EXPLAIN DROP TRUNCATE SET")) {
         if (sql_refreshes_table(first)) {
-            sql_read_sink(s, sql_skip(sql_token_at(kind.end), "IF NOT EXISTS"), true);
+            sql_read_sink(s, sql_skip(sql_token_at(kind.end), "IF NOT EXISTS"), SQL_OVERWRITES);
         }
         read_query(s, kind.at != first.at ? sql_find_query(kind) : first);
     }
@@ -354,7 +400,9 @@ void config_sql_find_tables(struct scenario_memory *memory, struct config_script
     script->deletion = script->creation = script->offset_commit = (struct config_place){0};
     script->offset_end = script->listed_offsets = (struct config_place){0};
     script->open_offsets = script->open_source = (struct config_place){0};
-    script->iceberg = (struct config_iceberg){0};
+    script->is_deletion_open = false;
+    script->jars = (struct config_jars){0};
+    script->unattributed_source = (struct config_named_place){0};
     // Definitions come first, so that the order of the overlays hides none.
     read_scripts(&s, script, true);
     read_scripts(&s, script, false);

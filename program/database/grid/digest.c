@@ -16,6 +16,11 @@ double grid_shown_low(const struct run_spread *estimate)
     return estimate->min >= 0 && estimate->low_95 < 0 ? 0 : estimate->low_95;
 }
 
+struct run_spread grid_summarize_faultless(const struct grid_point *point)
+{
+    return stats_summarize_cost(point->runs, point->n_runs, RUN_COST_FAULTLESS, 0);
+}
+
 struct run_spread grid_summarize(const struct grid_point *point, enum grid_metric metric,
                                  unsigned filter)
 {

@@ -142,7 +142,7 @@ struct grid_axis {
     const char *path;
     const char *key;     // the Flink option that it varies, or NULL
     const char *unused;  // a sentence if no point's cluster uses that option; otherwise NULL
-    bool acts_on_delay;  // that is a timeout, or an option of speculative execution
+    bool acts_on_delay;  // that is a timeout
     bool is_log_setting; // it is the snapshot pause, the flush interval or the buffer size
     bool is_condition;   // it describes the circumstances, and is not a setting to choose
     enum scenario_axis_kind kind;
@@ -338,6 +338,9 @@ bool grid_describe_history(const struct grid *grid, struct util_text *text);
 // Describes a metric in the runs that `filter` selects (enum run_filter).
 struct run_spread grid_summarize(const struct grid_point *point, enum grid_metric metric,
                                  unsigned filter);
+
+// Describes the duration that the finished runs of a point would have had without their faults.
+struct run_spread grid_summarize_faultless(const struct grid_point *point);
 
 // Whether runs are missing at random, as in a shard, so that the points have different seeds.
 bool grid_has_gaps(const struct grid *grid);

@@ -7,6 +7,7 @@
 
 #include "hazards/keys.h"
 #include "hazards/print.h"
+#include "loader/flink_keys.h"
 #include "sim/assert.h"
 #include "util/sort.h"
 #include "util/units.h"
@@ -43,7 +44,9 @@ static const char *const incidents[MODEL_INCIDENT_COUNT] = {
     [MODEL_INCIDENT_CONSUMER_NOT_SCHEDULED] =
         "the new JobManager recovered a producer, and never scheduled its consumers",
     [MODEL_INCIDENT_NODES_BLOCKED] =
-        "the new JobManager blocked the last node as slow, and never ended a block",
+        "the JobManager blocked the last node as slow, and never ended a block",
+    [MODEL_INCIDENT_SLOTS_REFUSED] =
+        "the job's slot requests timed out, because it had blocked all nodes as slow for good",
     [MODEL_INCIDENT_STALLED] = "the job had nothing left to run, but had not finished",
     [MODEL_INCIDENT_NO_TASKMANAGER] = "the job was still waiting for a TaskManager",
     [MODEL_INCIDENT_LIMIT_REACHED] = "the simulation reached its limit",
@@ -95,7 +98,8 @@ static const struct {
 static const char *consequence(const struct model_config *config,
                                const struct model_diagnosis *diagnosis)
 {
-    if (model_incident_is_restartable(diagnosis->incident)) {
+    if (model_incident_is_restartable(diagnosis->incident) ||
+        diagnosis->incident == MODEL_INCIDENT_SLOTS_REFUSED) {
         return config->restart.kind == MODEL_RESTART_NONE
                    ? "The job cannot restart: restart-strategy.type is none."
                    : "The restart strategy allows no more restarts.";
@@ -154,6 +158,16 @@ const char *run_incident_phrase(enum model_incident incident)
     return incidents[incident];
 }
 
+static bool has_hybrid_source(const struct model_config *config)
+{
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        if (config->stages[i].source.is_hybrid) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void run_diagnosis_describe(const struct model_config *config,
                             const struct model_diagnosis *diagnosis, struct util_text *text)
 {
@@ -162,6 +176,13 @@ void run_diagnosis_describe(const struct model_config *config,
     char time[UTIL_UNITS_SIZE];
 
     if (diagnosis->incident == MODEL_INCIDENT_NONE) {
+        return;
+    }
+    // No restart gets past that failure, so the run ends at once, like one that Flink rejects.
+    if (diagnosis->root == MODEL_ROOT_SPECULATION_SOURCE) {
+        util_text_format(text, " Cause: %s. %s fails at each start while %s is true.", name,
+                         has_hybrid_source(config) ? "The HybridSource" : "The job's source",
+                         SCENARIO_SPECULATION_KEY);
         return;
     }
     util_text_format(text, " Cause: %s. At %s, %s.", name != NULL ? name : "unknown",

@@ -101,6 +101,17 @@ void run_findings_of(const struct scenario *scenario, struct run_findings *findi
     }
 }
 
+bool run_findings_need_all_failures(const struct scenario *scenario)
+{
+    const struct hazard_context context = hazard_context_of_scenario(scenario);
+    struct hazard_finding finding;
+
+    return !scenario_allows_wrong_output(scenario) &&
+           (hazard_forbids_duplicates(&context) ||
+            (hazard_test(&context, hazard_find("RESUBMITTED"), &finding) &&
+             hazard_finding_is_open(&finding)));
+}
+
 void run_findings_release(struct run_findings *findings)
 {
     util_text_release(&findings->damage);

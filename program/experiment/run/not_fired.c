@@ -48,6 +48,9 @@ static void say_missed(const struct model_config *config, const struct model_fau
     (void)util_duration(time, at_ns);
     if (fault->kind == MODEL_FAULT_GLOBAL) {
         util_text_format(text, "because the job was not running at %s", time);
+    } else if (fault->kind == MODEL_FAULT_SLOW) {
+        util_text_format(
+            text, "because the TaskManager ran no subtask while it was slow, from %s on", time);
     } else if (fault->process == MODEL_PROCESS_MASTER) {
         util_text_format(text, "because no %s was the leader at %s",
                          run_master_name(config->profile), time);

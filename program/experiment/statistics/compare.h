@@ -115,6 +115,8 @@ void stats_compare_jobs(const struct stats_cell *baseline, const struct stats_ce
 double stats_negligible_ns(double duration_ns, double spared_share);
 // No command recommends a change that prolongs the run without a failure by more than this share.
 #define STATS_SLOWDOWN_MAX 0.05
+// Durations without a failure that differ by at most this share count as equal.
+#define STATS_SAME_DURATION 0.01
 // The share by which the candidate prolongs the fault-free run; 0 if that is not known.
 double stats_slowdown(const struct stats_comparison *comparison);
 

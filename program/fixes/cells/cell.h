@@ -60,10 +60,12 @@ struct stats_comparison advise_compare(struct advise_job *job, const struct advi
                                        const struct advise_cell *candidate);
 
 // Returns the first failure type under which the candidate clearly adds delay or lost work without
-// being clearly safer, or SCENARIO_FAILURE_COUNT.
+// being clearly safer, or SCENARIO_FAILURE_COUNT. With `compares_durations`, only a longer job
+// counts.
 enum scenario_failure_type advise_find_harm(struct advise_job *job,
                                             const struct advise_cells *baseline,
-                                            const struct advise_cells *candidate);
+                                            const struct advise_cells *candidate,
+                                            bool compares_durations);
 // The largest share by which a cell without a failure is slower than another for any job. It is
 // infinite if runs no longer end.
 double advise_slowdown(struct advise_job *job, const struct advise_cell *baseline,

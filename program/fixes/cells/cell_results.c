@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Summaries and comparisons of cells.
+#include <math.h>
 #include <stdlib.h>
 
 #include "experiment/prefer.h"
@@ -77,16 +78,25 @@ static bool clearly_rises(const struct stats_comparison *change, enum run_cost c
            choice_prefer(change, cost) == STATS_CLEARLY_WORSE;
 }
 
+static bool costs_more(const struct stats_comparison *change, bool compares_durations)
+{
+    if (compares_durations) {
+        return clearly_rises(change, RUN_COST_MAKESPAN);
+    }
+    return clearly_rises(change, RUN_COST_LOST_WORK) ||
+           clearly_rises(change, RUN_COST_EFFECTIVE_DELAY);
+}
+
 enum scenario_failure_type advise_find_harm(struct advise_job *job,
                                             const struct advise_cells *baseline,
-                                            const struct advise_cells *candidate)
+                                            const struct advise_cells *candidate,
+                                            bool compares_durations)
 {
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         const struct stats_comparison change =
             advise_compare(job, baseline->of[type], candidate->of[type]);
 
-        if (type != SCENARIO_FAILURE_NONE && (clearly_rises(&change, RUN_COST_LOST_WORK) ||
-                                              clearly_rises(&change, RUN_COST_EFFECTIVE_DELAY))) {
+        if (type != SCENARIO_FAILURE_NONE && costs_more(&change, compares_durations)) {
             return type;
         }
     }

@@ -442,12 +442,17 @@ static bool main_again_applies(struct hazard_check *check)
         finding->remedy = MAIN_REMEDY " On a session cluster, set execution.target to remote.";
     } else if (mode == CONFIG_MODE_UNKNOWN) {
         finding->severity = HAZARD_NOTE;
-    } else if (deletes) {
+    } else if (deletes && !script->is_deletion_open) {
         finding->severity = HAZARD_ERROR;
     }
     finding->damage = deletes ? HAZARD_DAMAGE_BY_RECOVERY : HAZARD_DAMAGE_NONE;
     finding->only_warns = !deletes;
-    if (mode == CONFIG_MODE_UNKNOWN && deletes) {
+    if (deletes && script->is_deletion_open) {
+        hazard_doubt_rows(check,
+                          "a new JobManager may delete the output of recovered writers, because a "
+                          "template decides which table the script deletes or writes",
+                          "pass the rendered script");
+    } else if (mode == CONFIG_MODE_UNKNOWN && deletes) {
         hazard_doubt_rows(check,
                           "in application mode, a new JobManager deletes the output of recovered "
                           "writers, and no file shows the deployment mode",

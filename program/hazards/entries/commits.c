@@ -171,6 +171,13 @@ static bool kafka_timeout_applies(struct hazard_check *check)
     } else {
         return false;
     }
+    if (job->is_known && job->transaction.timeout_ns == 0 &&
+        job->max_duration_ns + (hazard_recovers(&reading) ? job->restart_ns : 0) > timeout_ns) {
+        hazard_doubt_rows(check,
+                          "the script's Kafka transactions may expire before the job ends, and no "
+                          "stage simulates them",
+                          "give that table a last stage of its own, and name its sink");
+    }
     locate_transactions(check);
     return true;
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Features of Flink and of its connectors with which a recovered job fails or hangs. None of them
-// is simulated.
+// Features of Flink and of its connectors with which a job fails or hangs.
 #include "hazards/check.h"
 #include "loader/units.h"
 
@@ -78,23 +77,47 @@ static const struct hazard precommit_compact = {
 
 // --- SPECULATION-HANG ----------------------------------------------------------------------------
 
-// Any new JobMaster can lose the timer. Without a recovery, only uneven subtasks look slow.
-static bool speculation_hang_applies(struct hazard_check *check)
+// An interval of 10 s outlasted the start of every JobMaster that was not overloaded.
+static int64_t find_safe_interval_ns(const struct hazard_check *check)
 {
-    const struct hazard_job *job = &check->context->job;
+    const int64_t start_ns = 2 * (check->context->job.jobmaster_start_ns / NS_PER_S + 1) * NS_PER_S;
 
-    hazard_describe(check, SCENARIO_SPECULATION_KEY,
-                    "With speculative execution, a new JobManager can block the job's nodes "
-                    "indefinitely.");
-    return hazard_value_is(check, SCENARIO_SPECULATION_KEY, "true") &&
-           (hazard_recovers(check) || (job->is_known && !hazard_job_has(job, JOB_EQUAL_DURATIONS) &&
-                                       hazard_ha(check) != MODEL_HA_NONE)) &&
-           hazard_value(check, SCENARIO_BLOCK_DURATION_KEY).number != 0;
+    return start_ns > 10 * NS_PER_S ? start_ns : 10 * NS_PER_S;
 }
 
+static bool speculates(struct hazard_check *check)
+{
+    return hazard_value_is(check, SCENARIO_SPECULATION_KEY, "true") &&
+           !hazard_value_is(check, KEY_SCHEDULER, "Default|Ng");
+}
+
+// Any JobMaster in a new JVM can lose the timer. Even a job with equal durations can then meet a
+// slow node, or be recovered.
+static bool speculation_hang_applies(struct hazard_check *check)
+{
+    const bool is_session = config_is_session(check->context->config);
+
+    hazard_describe(check, SCENARIO_SPECULATION_KEY,
+                    "With speculative execution, %s can block the job's nodes indefinitely.",
+                    is_session ? "a new JobManager" : "the JobManager");
+    return speculates(check) && (!is_session || hazard_ha(check) != MODEL_HA_NONE) &&
+           hazard_value(check, SCENARIO_BLOCK_DURATION_KEY).number != 0 &&
+           hazard_value(check, SCENARIO_CHECK_INTERVAL_KEY).number < find_safe_interval_ns(check);
+}
+
+// No attempt is slow before the lower bound, so half of that adds little to its detection.
 static void speculation_hang_fix(struct hazard_check *check)
 {
-    hazard_set(check, HAZARD_JOBMANAGER, SCENARIO_BLOCK_DURATION_KEY, "0 s");
+    const int64_t half_ns =
+        hazard_value(check, SCENARIO_LOWER_BOUND_KEY).number / (2 * NS_PER_S) * NS_PER_S;
+    const int64_t safe_ns = find_safe_interval_ns(check);
+    const struct hazard_duration interval = hazard_duration(half_ns > safe_ns ? half_ns : safe_ns);
+
+    hazard_set(check, HAZARD_JOBMANAGER, SCENARIO_CHECK_INTERVAL_KEY, interval.text);
+    hazard_cost(&check->finding->fix,
+                "Slow subtasks are found up to %s later, and the JobMaster must start in that "
+                "time.",
+                interval.text);
 }
 
 static const struct hazard speculation_hang = {
@@ -103,29 +126,89 @@ static const struct hazard speculation_hang = {
     .impact = HAZARD_FAILED_JOB,
     .basis = HAZARD_WAS_RUN,
     .severity = HAZARD_WARNING,
-    .title = "with speculative execution, a job can hang after a failover",
-    .benefit = "Keeps a new JobManager from blocking the job's nodes indefinitely.",
-    .description = "Recovered subtasks count as having taken no time, so healthy subtasks of their "
-                   "stage look slow, and their nodes are blocked. If the JobMaster takes longer to "
-                   "start than slow-task-detector.check-interval (1 s), the timer that ends these "
-                   "blocks is lost. The job then rejects the slots of those nodes. Without job "
-                   "recovery, that needs subtasks that are really slow on every node, or a source "
-                   "whose first subtasks pull all splits. The latter was only simulated.",
+    .title = "with speculative execution, a job can block its nodes for good",
+    .benefit = "Keeps the JobManager from blocking the job's nodes indefinitely.",
+    .description =
+        "If the JobMaster takes longer to start than " SCENARIO_CHECK_INTERVAL_KEY " (1 s), the "
+        "timer that ends the blocks of slow nodes is lost. The job then loses each blocked node "
+        "for good. Once it has none left, it hangs, or without restarts fails after "
+        "slot.request.timeout. A JobMaster starts that slowly in a new JVM: after a failover, and "
+        "at the start of an application. After a recovery, the recovered subtasks also count as "
+        "having taken no time, so healthy subtasks of their stage look slow.",
     .evidence = "Flink 1.20.5 and 2.3.0, with two nodes and a slow start of the JobMaster: 6 of 6 "
-                "jobs never finished. With the fix, 7 of 7 finished, and without job recovery, 3 "
-                "of 3. With uneven subtasks and no job recovery, Flink 2.4.0 hung in 3 of 3 runs, "
-                "and finished 3 of 3 with the fix. The rows of 22 other recoveries with "
-                "speculative execution were right.",
-    .remedy = "Set " SCENARIO_BLOCK_DURATION_KEY " to 0 s on the JobManager.",
-    .cost = "Slow nodes are no longer avoided.",
-    .caveat = "The fix does not prevent the useless copies of subtasks that look slow after a "
-              "recovery; they cost about 60 slot-s in 3 of 3 runs. A platform that adds other "
-              "nodes should only lose capacity, but the simulated job hangs. How often the timer "
-              "is lost depends on estimates.jobmaster-start.",
-    .side_effects = "A speculative attempt can run on the same slow node as the first attempt.",
+                "recovered jobs never finished. With uneven subtasks and no job recovery, Flink "
+                "2.4.0 hung in 3 of 3 runs. Without any fault, 4 of 4 jobs on one node failed on "
+                "1.20.6 and 2.4.0. With an interval of 10 s, 6 of 6 such jobs finished. Without "
+                "blocks, 10 of 10 did. The rows of 22 other recoveries with speculative execution "
+                "were right.",
+    .remedy = "Set " SCENARIO_CHECK_INTERVAL_KEY " to half of the detector's lower bound, and to "
+              "at least 10 s.",
+    .cost = "Slow subtasks are found up to that much later.",
+    .caveat = "A large job or a slow catalog can need longer to start. The JobManager's log shows "
+              "that time between \"Initializing job\" and \"Starting execution\"; state it as "
+              "estimates.jobmaster-start. With " SCENARIO_BLOCK_DURATION_KEY " at 0 s, no start is "
+              "too slow, but slow nodes are no longer avoided. No fix prevents the useless copies "
+              "of subtasks that look slow after a recovery. A platform that adds other nodes "
+              "should only lose capacity, but the simulated job hangs.",
+    .side_effects = "Copies start later, and blocks end later, by up to one interval.",
     .is_verified = true,
     .applies = speculation_hang_applies,
     .fix = speculation_hang_fix,
 };
 
-const struct hazard *const hazards_of_features[] = {&precommit_compact, &speculation_hang, NULL};
+// --- SPECULATION-SOURCE --------------------------------------------------------------------------
+
+static bool speculation_source_applies(struct hazard_check *check)
+{
+    const struct hazard_job *job = &check->context->job;
+    struct config_place place;
+    const char *shown = config_find_unattributed_source(
+        check->context->config, hazard_job_has(job, JOB_FORBIDS_SPECULATION), &place);
+    const char *source = hazard_job_has(job, JOB_HYBRID_SOURCE) ? "a HybridSource"
+                         : shown != NULL                        ? shown
+                                                                : "its source";
+
+    hazard_describe(check, SCENARIO_SPECULATION_KEY,
+                    "With " SCENARIO_SPECULATION_KEY ", the job fails in every run because of %s.",
+                    source);
+    return (job->is_known ? hazard_job_has(job, JOB_FORBIDS_SPECULATION) : shown != NULL) &&
+           speculates(check);
+}
+
+static void speculation_source_fix(struct hazard_check *check)
+{
+    hazard_set(check, HAZARD_JOBMANAGER, SCENARIO_SPECULATION_KEY, "false");
+}
+
+static const struct hazard speculation_source = {
+    .name = "SPECULATION-SOURCE",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_PARTLY_RUN,
+    .severity = HAZARD_ERROR,
+    .title = "speculative execution fails a job with this source",
+    .benefit = "Lets the job's source run.",
+    .description =
+        "With speculative execution, a source's enumerator must know from which attempt an event "
+        "comes. If it does not implement SupportsHandleExecutionAttemptSourceEvent, the first "
+        "event of a reader fails the job, and so does every restart. No subtask needs to be slow. "
+        "That affects HybridSource, Paimon before 1.0, the incremental sources of Flink CDC, and "
+        "DynamicKafkaSource. The file, Kafka, JDBC and Iceberg sources are not affected.",
+    .evidence = "HybridSource on Flink 1.20.6 and 2.4.0: 4 of 4 jobs failed despite three "
+                "restarts, and 2 of 2 finished without speculation. Paimon 0.9.0: 3 of 4 failed, "
+                "and with 1.3.1, 0 of 2. Flink CDC 3.7.0 and the Kafka connector 5.1.0 were read "
+                "in the source.",
+    .remedy = "Set " SCENARIO_SPECULATION_KEY " to false.",
+    .cost = "Slow subtasks get no copies.",
+    .caveat = "If no file shows such a source, state it with job.forbids-speculation.",
+    .side_effects = "A slow node delays the job for as long as its subtasks take.",
+    .example = "scenarios/defaults.yaml --set job.forbids-speculation=true "
+               "--set " SCENARIO_SPECULATION_KEY "=true",
+    .example_result = "Cause: SPECULATION-SOURCE",
+    .is_verified = true,
+    .applies = speculation_source_applies,
+    .fix = speculation_source_fix,
+};
+
+// The fix that turns speculative execution off makes the other one unnecessary.
+const struct hazard *const hazards_of_features[] = {&precommit_compact, &speculation_source,
+                                                    &speculation_hang, NULL};

@@ -66,6 +66,13 @@ static bool keeps_placeholder(const struct hazard_check *check,
                                    CONFIG_WRAPPER_SCENARIO;
 }
 
+static bool may_speculate(const struct hazard_check *check)
+{
+    const struct hazard_context *context = check->context;
+    return hazard_lookup(context, CONFIG_MASTER, SCENARIO_SPECULATION_KEY).number != 0 ||
+           scenario_flink_is_later(context->config, SCENARIO_SPECULATION_KEY);
+}
+
 // Why Flink rejects a value that a scenario accepts, or NULL.
 static const char *why_rejected(const struct hazard_check *check,
                                 const struct config_setting *setting)
@@ -99,6 +106,10 @@ static const char *why_rejected(const struct hazard_check *check,
         scenario_flink_needs_ms(row, scenario_flink_release(check->context->config->version))) {
         return "the value must be a number of milliseconds, without a unit";
     }
+    if (strcmp(key, SCENARIO_CONSTRAINT_KEY) == 0 && may_speculate(check) &&
+        scenario_choice_index(SCENARIO_UNFINISHED_PRODUCERS, text, true) == 0) {
+        return "speculative execution needs finished producers. Remove the option";
+    }
     if (strcmp(key, KEY_SCHEDULER) == 0 && version >= 200 &&
         scenario_choice_index("Ng", text, true) == 0) {
         return "Flink 2.x has no scheduler Ng. Write Default";
@@ -112,6 +123,9 @@ static bool bad_value_applies_to(struct hazard_check *check, const struct config
     char clause[SCENARIO_CLAUSE_SIZE];
     if (scenario_flink_lacks(setting->key, check->context->config->version, clause,
                              sizeof(clause))) {
+        return false;
+    }
+    if (scenario_flink_needs_speculation(setting->key) && !may_speculate(check)) {
         return false;
     }
     if (reason != NULL) {
@@ -313,7 +327,7 @@ static bool doubts_script(struct hazard_check *check)
     const struct config_sink *table = find_open_table(context);
     struct config_place place = hazard_script(context)->open_source;
     struct hazard_check reading = *check;
-    char risk[HAZARD_VALUE_SIZE], remedy[HAZARD_VALUE_SIZE];
+    char risk[HAZARD_VALUE_SIZE], remedy[HAZARD_VALUE_SIZE] = "pass the rendered script";
     if (table == NULL && (place.line == 0 || hazard_job_has(&context->job, JOB_STATED_SOURCE) ||
                           !hazard_recovers(&reading))) {
         return false;
@@ -323,12 +337,11 @@ static bool doubts_script(struct hazard_check *check)
                    table != NULL ? config_sink_template(context->config, table) : "kind of source",
                    table != NULL ? "its sink may lose or repeat rows"
                                  : "a recovery may repeat rows");
-    (void)snprintf(remedy, sizeof(remedy), "pass the rendered script%s%s%s",
-                   context->scenario != NULL ? ", or give that stage a '" : "",
-                   context->scenario == NULL ? ""
-                   : table != NULL           ? config_template_remedy(context->config, table)
-                                             : "source",
-                   context->scenario != NULL ? "'" : "");
+    const char *key = table != NULL ? config_template_remedy(context->config, table) : "source";
+    if (context->scenario != NULL && key != NULL) {
+        (void)snprintf(remedy, sizeof(remedy),
+                       "pass the rendered script, or give that stage a '%s'", key);
+    }
     hazard_describe(check, KEY_RECOVERY, "T%s.", risk + 1);
     hazard_doubt_rows(check, risk, remedy);
     check->finding->path = place.path;
@@ -367,7 +380,7 @@ static const struct hazard unrendered = {
         "Recoup cannot simulate a job or compute a fix from a template variable, or "
         "from a value that Flink masks as `******`. `lint` then cannot tell, and a "
         "simulation is refused. Addresses, and values that the job does not use, may stay unknown. "
-        "A template in a table's connector, write mode or transactions is simulated as its "
+        "A template in a table's name, connector, write mode or transactions is simulated as its "
         "default, and the verdict is \"cannot tell\" until a key of the stage supplies the value.",
     .evidence = "A limitation of Recoup.",
     .remedy = "Use the output of `helm template`, `docker compose config` or `envsubst`. Supply a "

@@ -6,7 +6,7 @@
 #include "hazards/check.h"
 #include "loader/scenario.h"
 
-#define KEY_CONSTRAINT "jobmanager.partition.hybrid.partition-data-consume-constraint"
+#define KEY_CONSTRAINT SCENARIO_CONSTRAINT_KEY
 
 #define ADAPTIVE_JOIN_COST                                                                         \
     "On Flink 2.x, job recovery disables adaptive joins in every run. One skewed join took 137 s " \

@@ -9,44 +9,51 @@
 #define RESTART_POLICY "The restart policy of the JobManager's pod or container"
 
 static const struct scenario_fact_row rows[SCENARIO_FACTS] = {
-    [SCENARIO_FACT_SINK] = {"sink", SCRIPT_TABLE, SCENARIO_CONFLICT_NEVER_ALLOWED},
-    [SCENARIO_FACT_COMMITS] = {"commits", SCRIPT_TABLE, SCENARIO_CONFLICT_NEVER_ALLOWED},
+    [SCENARIO_FACT_SINK] = {"sink", SCRIPT_TABLE, .conflict = SCENARIO_CONFLICT_NEVER_ALLOWED},
+    [SCENARIO_FACT_COMMITS] = {"commits", SCRIPT_TABLE,
+                               .conflict = SCENARIO_CONFLICT_NEVER_ALLOWED},
     [SCENARIO_FACT_WRITE_MODE] = {"write-mode", "The script's statement and primary key",
-                                  SCENARIO_CONFLICT_NEVER_ALLOWED},
+                                  .conflict = SCENARIO_CONFLICT_NEVER_ALLOWED},
     [SCENARIO_FACT_OVERWRITE] = {"job.overwrite", "The script's statement",
-                                 SCENARIO_CONFLICT_NEVER_ALLOWED},
+                                 .conflict = SCENARIO_CONFLICT_NEVER_ALLOWED},
     [SCENARIO_FACT_TRANSACTION_TIMEOUT] = {"transaction-timeout",
                                            "The table's `properties.transaction.timeout.ms`",
-                                           SCENARIO_CONFLICT_NEVER_ALLOWED},
+                                           .conflict = SCENARIO_CONFLICT_NEVER_ALLOWED},
     [SCENARIO_FACT_SOURCE] = {"source", "The tables that the SQL script reads",
-                              SCENARIO_CONFLICT_REJECTED},
+                              .conflict = SCENARIO_CONFLICT_REJECTED},
+    [SCENARIO_FACT_SOURCE_EVENTS] = {"job.forbids-speculation",
+                                     "The script's sources, a CDC pipeline, the name of a JAR",
+                                     .conflict = SCENARIO_CONFLICT_REJECTED},
     [SCENARIO_FACT_RELEASE] = {FLINK_RELEASE_KEY,
                                "`flinkVersion`, the images, a JAR of the distribution",
-                               SCENARIO_CONFLICT_REJECTED, .is_recorded = true},
+                               .conflict = SCENARIO_CONFLICT_REJECTED, .is_recorded = true},
     [SCENARIO_FACT_PRESET] = {"preset", "`execution.target`, a Kubernetes manifest",
-                              SCENARIO_CONFLICT_REJECTED, .is_recorded = true},
+                              .conflict = SCENARIO_CONFLICT_REJECTED, .is_recorded = true},
     [SCENARIO_FACT_HA] = {"ha", "`high-availability.type`, or a complete configuration without it",
-                          SCENARIO_CONFLICT_REJECTED},
+                          .conflict = SCENARIO_CONFLICT_REJECTED},
     [SCENARIO_FACT_STORAGE] = {"storage", "The scheme of `high-availability.storageDir`",
-                               SCENARIO_CONFLICT_REJECTED},
+                               .conflict = SCENARIO_CONFLICT_REJECTED},
     [SCENARIO_FACT_RESUBMISSION] = {"job.resubmission", "Whether an application has a fixed job ID",
-                                    SCENARIO_CONFLICT_REJECTED},
-    [SCENARIO_FACT_PID_1] = {"master.pid-1", "`shareProcessNamespace`", SCENARIO_CONFLICT_REJECTED},
-    [SCENARIO_FACT_RESTART] = {"master.restart", RESTART_POLICY, SCENARIO_CONFLICT_REJECTED},
-    [SCENARIO_FACT_REPLACE] = {"master.replace", RESTART_POLICY, SCENARIO_CONFLICT_REJECTED},
+                                    .conflict = SCENARIO_CONFLICT_REJECTED},
+    [SCENARIO_FACT_PID_1] = {"master.pid-1", "`shareProcessNamespace`",
+                             .conflict = SCENARIO_CONFLICT_REJECTED},
+    [SCENARIO_FACT_RESTART] = {"master.restart", RESTART_POLICY,
+                               .conflict = SCENARIO_CONFLICT_REJECTED},
+    [SCENARIO_FACT_REPLACE] = {"master.replace", RESTART_POLICY,
+                               .conflict = SCENARIO_CONFLICT_REJECTED},
     [SCENARIO_FACT_HEARTBEAT_TIMEOUT] = {"master.heartbeat-timeout",
                                          "The JobManager's `heartbeat.timeout`",
-                                         SCENARIO_CONFLICT_REJECTED},
+                                         .conflict = SCENARIO_CONFLICT_REJECTED},
     [SCENARIO_FACT_ASK_TIMEOUT] = {"master.ask-timeout", "The JobManager's `pekko.ask.timeout`",
-                                   SCENARIO_CONFLICT_REJECTED},
+                                   .conflict = SCENARIO_CONFLICT_REJECTED},
     [SCENARIO_FACT_SLOTS] = {"cluster.slots", "`taskmanager.numberOfTaskSlots`",
-                             SCENARIO_CONFLICT_KEY_COUNTS},
+                             .conflict = SCENARIO_CONFLICT_KEY_COUNTS},
     [SCENARIO_FACT_WORKERS] = {"cluster.workers", "The replicas of the TaskManagers",
-                               SCENARIO_CONFLICT_KEY_COUNTS},
+                               .conflict = SCENARIO_CONFLICT_KEY_COUNTS},
     [SCENARIO_FACT_STANDBY] = {"master.standby", "The replicas of the JobManager",
-                               SCENARIO_CONFLICT_KEY_COUNTS},
+                               .conflict = SCENARIO_CONFLICT_KEY_COUNTS},
     [SCENARIO_FACT_PROFILE] = {"profile", "The configuration's release",
-                               SCENARIO_CONFLICT_FILE_COUNTS},
+                               .conflict = SCENARIO_CONFLICT_FILE_COUNTS},
 };
 
 const struct scenario_fact_row *scenario_fact_row(enum scenario_fact fact)
@@ -134,7 +141,7 @@ bool scenario_merge_fact(struct scenario_loader *loader, enum scenario_fact fact
                               row->conflict == SCENARIO_CONFLICT_FILE_COUNTS;
     const bool differs = shown->value != NULL && !shown->agrees;
 
-    if (differs && can_override && shown->rank > rank) {
+    if (differs && can_override && !shown->yields && shown->rank > rank) {
         if (is_tried) {
             loader->tried_values[loader->scenario->n_tried_values - 1].differs = false;
         }
@@ -144,8 +151,9 @@ bool scenario_merge_fact(struct scenario_loader *loader, enum scenario_fact fact
         return false;
     }
     const char *difference = describe(loader, row, stated, shown);
-    const bool is_replaced = (row->conflict == SCENARIO_CONFLICT_FILE_COUNTS && !stated->is_set) ||
-                             (row->is_recorded && scenario_node_is_recorded(stated));
+    const bool is_replaced =
+        (row->conflict == SCENARIO_CONFLICT_FILE_COUNTS && !stated->is_set && !shown->yields) ||
+        (row->is_recorded && scenario_node_is_recorded(stated));
 
     if (is_tried || is_replaced || shown->is_guess) {
         scenario_warning(loader, stated->place, "%s; the runs use %s", difference,

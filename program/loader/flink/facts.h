@@ -14,6 +14,7 @@ enum scenario_fact {
     SCENARIO_FACT_OVERWRITE,
     SCENARIO_FACT_TRANSACTION_TIMEOUT,
     SCENARIO_FACT_SOURCE,
+    SCENARIO_FACT_SOURCE_EVENTS,
     SCENARIO_FACT_RELEASE,
     SCENARIO_FACT_PRESET,
     SCENARIO_FACT_HA,
@@ -64,6 +65,7 @@ struct scenario_evidence {
     enum scenario_rank rank;
     bool agrees;     // with the stated value
     bool is_guess;   // so the scenario may know better
+    bool yields;     // the stated value counts, whatever the fact's row says
     const char *key; // of the stated value, if that is not the fact's own
 };
 

@@ -134,5 +134,6 @@ void scenario_describe_outputs(struct scenario_loader *loader, struct model_stag
         }
     }
     scenario_find_writers(stages, config->n_stages);
+    scenario_bind_speculation(loader, stages);
     follow_release(loader, stages);
 }

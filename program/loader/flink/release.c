@@ -109,7 +109,9 @@ static void follow_profile(struct scenario_loader *loader, const struct config *
     }
     const bool keeps_hardened =
         strcmp(given->text, "hardened") == 0 && (given->is_set || !loader->has_set_config);
-    shown.agrees = keeps_hardened || (shown.value != NULL && strcmp(given->text, shown.value) == 0);
+    shown.yields = keeps_hardened;
+    shown.agrees = (keeps_hardened && (given->is_set || is_stated)) ||
+                   (shown.value != NULL && strcmp(given->text, shown.value) == 0);
     shown.rank = is_stated ? SCENARIO_RANK_REPLACING : shown.rank;
     // Beside a stated release, another profile is an error already.
     if (is_stated && !shown.agrees && given->is_set) {

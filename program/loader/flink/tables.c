@@ -352,7 +352,7 @@ static bool settles_template(struct scenario_loader *loader, const struct config
     const char *key = config_template_remedy(scenario_config_so_far(loader), table);
     const struct scenario_node *map = scenario_first_stage(loader);
 
-    for (uint32_t i = 0; i < config->n_stages; i++, map = map->next) {
+    for (uint32_t i = 0; key != NULL && i < config->n_stages; i++, map = map->next) {
         const char *name = config->stages[i].sink_connector;
 
         if (name != NULL && scenario_node_find(map, key) != NULL &&

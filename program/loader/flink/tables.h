@@ -36,4 +36,7 @@ struct scenario_evidence scenario_overwrite_evidence(struct scenario_loader *loa
 // Once all stages are bound: rejects keys that together hide a table, and sets `open_table`.
 void scenario_check_tables(struct scenario_loader *loader);
 
+// Follows what the files show about speculative execution. The stages must be complete.
+void scenario_bind_speculation(struct scenario_loader *loader, struct model_stage *stages);
+
 #endif

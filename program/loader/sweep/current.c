@@ -110,8 +110,7 @@ static const char *find_scalar(struct sweep_reader *reader, const struct scenari
 static const char *unkeyed_default(struct sweep_reader *reader, const struct scenario *scenario,
                                    const struct sweep_axis *axis)
 {
-    const struct scenario_value *record =
-        sweep_axis_changes(axis) == 1 ? find_record(reader, scenario, axis->path) : NULL;
+    const struct scenario_value *record = find_record(reader, scenario, axis->path);
     struct scenario_memory *memory = &reader->loader.memory;
     return record != NULL && record->is_unkeyed ? scenario_copy_text(memory, record->value) : NULL;
 }

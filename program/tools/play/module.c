@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "experiment/run/copies.h"
 #include "experiment/run/diagnosis.h"
 #include "experiment/run/loss_causes.h"
 #include "experiment/run/result_json.h"
@@ -30,6 +31,8 @@ struct gathering {
     struct util_text phases;
     struct util_text buffer;
     struct util_text strikes;
+    struct util_text marks; // of workers
+    struct run_copies copies;
 };
 
 static void comma(struct util_text *text)
@@ -124,7 +127,13 @@ static void gather(void *context, const struct sim_trace_record *record)
 {
     struct gathering *g = context;
 
-    if (record->track >= MODEL_TRACK_WORKER && record->args_count >= 4) {
+    run_copies_count(&g->copies, record);
+    if (record->track >= MODEL_TRACK_WORKER && record->phase == SIM_TRACE_INSTANT) {
+        comma(&g->marks);
+        util_text_format(&g->marks, "[\"%s\",%u,%lld,%lld]", record->name,
+                         record->track - MODEL_TRACK_WORKER, (long long)record->time_ns,
+                         (long long)record->arg_values[0]);
+    } else if (record->track >= MODEL_TRACK_WORKER && record->args_count >= 4) {
         const int64_t attempt[] = {record->track - MODEL_TRACK_WORKER,
                                    record->lane,
                                    stage_of(g->config, record->name),
@@ -133,7 +142,7 @@ static void gather(void *context, const struct sim_trace_record *record)
                                    record->arg_values[3],
                                    record->time_ns,
                                    record->duration_ns,
-                                   record->args_count > 4};
+                                   run_is_copy(record)};
 
         put_numbers(&g->attempts, attempt, 9);
     } else if (record->track == MODEL_TRACK_MASTER && record->phase == SIM_TRACE_SPAN) {
@@ -190,6 +199,24 @@ static void put_lanes(struct util_text *out, struct gathering *g)
     put_raw(out, "phases", &g->phases);
     put_raw(out, "buffer", &g->buffer);
     put_raw(out, "strikes", &g->strikes);
+    put_raw(out, "marks", &g->marks);
+}
+
+static void put_copies(struct util_text *out, const struct run_copies *copies)
+{
+    struct util_text sentence = {0};
+    struct util_json json;
+
+    util_text_add(out, ",\"copies\":");
+    util_json_init(&json, out);
+    util_json_array(&json);
+    for (uint32_t i = 0; i < copies->n_stages; i++) {
+        util_text_clear(&sentence);
+        run_copies_describe(&copies->stages[i], &sentence);
+        util_json_string(&json, util_text_string(&sentence));
+    }
+    util_json_end_array(&json);
+    util_text_release(&sentence);
 }
 
 // The seeds of `recoup run --runs`, as strings because JavaScript's numbers have 53 bits.
@@ -288,6 +315,7 @@ static void run(const struct scenario *scenario, bool lanes, struct util_text *o
         if (lanes) {
             put_storage_effects(&gathering, &result);
             put_lanes(out, &gathering);
+            put_copies(out, &gathering.copies);
             put_seeds(out, scenario->config.seed);
             put_findings(out, scenario);
             put_diagnosis(out, scenario, &result);
@@ -302,6 +330,8 @@ static void run(const struct scenario *scenario, bool lanes, struct util_text *o
     util_text_release(&gathering.phases);
     util_text_release(&gathering.buffer);
     util_text_release(&gathering.strikes);
+    util_text_release(&gathering.marks);
+    run_copies_release(&gathering.copies);
 }
 
 // Cuts `lines` at its line feeds; the number of lines.

@@ -90,6 +90,26 @@ const PHASES = {detect: ['detection', 'The cluster detects the loss of the JobMa
 const OUTCOMES = {finished: 'finishes', failed: 'fails', hung: 'hangs',
   'wrong-output': 'finishes with wrong output'};
 
+// The start of each copy, and each change of a block.
+function speculationEvents(run)
+{
+    const words = {blocked : 'is blocked as slow', unblocked : 'is no longer blocked'};
+    const list =
+        run.marks.filter(([ name, , at ]) => name in words && at <= run.end)
+            .map(([ name, worker, at ]) => ({at, text : `TaskManager ${worker} ${words[name]}.`}));
+    for (let i = 0; i < run.attempts.length; i += ATTEMPT) {
+        const [worker, , stage, subtask, , lost, at, , copy] = run.attempts.slice(i, i + ATTEMPT);
+        if (!copy)
+            continue;
+        list.push({
+            at,
+            text : `${run.stages[stage]}[${subtask}] gets a copy on TaskManager ${worker}, ` +
+                       `which ${lost ? 'loses' : 'wins'}.`
+        });
+    }
+    return list;
+}
+
 // The events at which the buttons stop, in order.
 function decisions(run) {
   const list = run.strikes.map(([text, at]) => ({at, text: `${text}.`}));
@@ -97,6 +117,7 @@ function decisions(run) {
     if (at <= run.end) list.push({at, text: `${PHASES[phase][1]} (${duration(length)}).`});
   }
   const job = run.result.job;
+  list.push(...speculationEvents(run));
   list.push(run.hangsAt === null ? {at: job.makespan_ns, text: `The job ${OUTCOMES[job.outcome]}.`}
     : {at: run.hangsAt,
        text: `The job hangs until the simulation ends at ${duration(job.makespan_ns)}.`});
@@ -258,20 +279,36 @@ function drawMaster(c, run, view, now) {
 function drawSlots(c, run, view, now) {
   const tall = view.slotsHeight / (run.workers * run.slots);
   // Lost work is drawn last, so that it stays visible however thin the rows are.
-  const fills = [colour('--kept'), colour('--rerun'), hatch(c), colour('--c0')];
+  const fills = [ colour('--kept'), colour('--rerun'), hatch(c), colour('--c0'), colour('--c3') ];
   for (let kind = 0; kind < fills.length; kind++) {
     c.fillStyle = fills[kind];
     for (let i = 0; i < run.attempts.length; i += ATTEMPT) {
       const [worker, slot, , , number, lost, from, length, copy] =
         run.attempts.slice(i, i + ATTEMPT);
-      if (!(kind === 3 ? copy : kind === (lost ? 2 : number > 0 ? 1 : 0)) || from > now) continue;
-      // A copy that lost is hatched below its colour.
-      const high = Math.max(tall - (tall > 3 ? 1 : 0), .7) / (kind === 3 && lost ? 2 : 1);
+      const own = copy ? (lost ? 4 : 3) : lost ? 2 : number > 0 ? 1 : 0;
+      if (own !== kind || from > now)
+          continue;
       const wide = view.x(Math.min(from + length, now)) - view.x(from);
       c.fillRect(view.x(from), view.slots + (worker * run.slots + slot) * tall,
-                 Math.max(wide - (wide > 3 ? .6 : 0), .7), high);
+                 Math.max(wide - (wide > 3 ? .6 : 0), .7), Math.max(tall - (tall > 3 ? 1 : 0), .7));
     }
   }
+}
+
+const slowdowns = (run) => run.marks.filter(([ name ]) => name === 'slow');
+
+// Frames the slots of each slow TaskManager for as long as it is slow.
+function drawSlowdowns(c, run, view, now)
+{
+    const tall = view.slotsHeight / run.workers;
+    c.strokeStyle = colour('--ink');
+    c.lineWidth = 1.5;
+    for (const [, worker, from, until] of slowdowns(run).filter(([, , from ]) => from <= now)) {
+        const to = Math.min(until, now, run.end);
+        c.strokeRect(view.x(from), view.slots + worker * tall - .5, view.x(to) - view.x(from),
+                     tall);
+    }
+    c.lineWidth = 1;
 }
 
 function drawHang(c, run, view, now) {
@@ -320,6 +357,7 @@ function draw(canvas, run, shown, now, selection) {
               Math.min(view.width, ...next.map((b) => view.x(Math.max(b.from, bar.to)))));
   }
   drawSlots(c, run, view, now);
+  drawSlowdowns(c, run, view, now);
   drawHang(c, run, view, now);
   drawLog(c, run, view, now);
   c.fillStyle = colour('--ink');
@@ -349,9 +387,10 @@ function describe(canvas, run, shown, event) {
     const [worker, slot, stage, subtask, number, lost, from, length, copy] =
       run.attempts.slice(i, i + ATTEMPT);
     if (worker * run.slots + slot === row && from <= at && at < from + length) {
-      return `${run.stages[stage]}[${subtask}], attempt ${number}, ran for ${duration(length)} on ` +
-        `TaskManager ${worker}.` + (copy ? ' A speculative copy.' : '') +
-        (lost ? ` Lost: ${run.causes[lost - 1][1]}.` : '');
+        return `${run.stages[stage]}[${subtask}], attempt ${number}, ran for ${
+                   duration(length)} on ` +
+               `TaskManager ${worker}.` + (copy ? ` A copy that ${lost ? 'lost' : 'won'}.` : '') +
+               (lost ? ` Lost: ${run.causes[lost - 1][1]}.` : '');
     }
   }
   return '';
@@ -489,6 +528,22 @@ function numbers() {
   // Tests compare them with those of `recoup run --format json`.
   byId('numbers').dataset.fingerprints =
       `${today.result.fingerprint} ${changed.result.fingerprint}`;
+}
+
+// Counts the copies below each timeline, and shows the parts of the legend that the runs need.
+function speculation()
+{
+    const runs = Object.values(state.runs);
+    const isNeeded = {
+        '.of-copies' : runs.some((run) => run.copies.length > 0),
+        '.of-slowdowns' : runs.some((run) => slowdowns(run).length > 0)
+    };
+    for (const name of ['today', 'changed'])
+        listItems(`${name}-copies`, state.runs[name].copies);
+    for (const [selector, isShown] of Object.entries(isNeeded)) {
+        for (const item of document.querySelectorAll(selector))
+            item.hidden = !isShown;
+    }
 }
 
 function outcome(job) {
@@ -752,6 +807,7 @@ async function simulate() {
   if (errors) return;
   paint();
   numbers();
+  speculation();
   verdict();
   take();
   warn(findings(changed));

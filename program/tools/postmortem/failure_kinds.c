@@ -61,6 +61,9 @@ static const struct failure_kind in_subtasks[LOG_FAILURES] = {
                                      "a shuffle service worker failed or was unreachable",
                                      "Find out why from the logs of Celeborn's workers and master.",
                                      true},
+    [LOG_FAILURE_SOURCE_EVENT] = {"source-event",
+                                  "the job's source does not support speculative execution", NULL,
+                                  false},
     [LOG_FAILURE_WORKER_LOST] = {"taskmanager-lost", "a TaskManager was lost",
                                  "Find out from the TaskManager's log or its platform why it "
                                  "stopped or became unreachable.",

@@ -8,6 +8,7 @@
 #include "sim/assert.h"
 #include "tools/postmortem/failure_kinds.h"
 #include "tools/postmortem/report_race.h"
+#include "tools/postmortem/speculation.h"
 #include "util/names.h"
 
 #define REPORT_MS 120000 // a platform reports the end of a TaskManager within this of its failures
@@ -313,6 +314,9 @@ static void add_failure(struct inquiry *q, uint32_t event, bool is_fatal)
         advise(q->outcome, "The JobManager was publishing the output, so a part of it may be "
                            "visible. Check the output before you resubmit the job.");
     }
+    if (kind == LOG_FAILURE_SOURCE_EVENT) {
+        add_issue(q, "SPECULATION-SOURCE", outcome_quote_of(story, STORY_NONE));
+    }
     // Without the old JobManager's log, there is no failover whose verdict would name the race.
     if (kind == LOG_FAILURE_RECOVERY && q->run != NULL && race_failed_recovery(story, event) &&
         race_is_possible(&q->outcome->logged)) {
@@ -384,6 +388,20 @@ static void judge_strategy(struct inquiry *q, enum log_failure kind)
     }
 }
 
+// Names the blocked nodes as the cause, and returns true, if the logs show that no block ended.
+static bool judge_blocked_nodes(struct inquiry *q)
+{
+    const struct speculation_block block = speculation_find_block(q->story, q->run);
+
+    if (block.blocked == STORY_NONE) {
+        return false;
+    }
+    add_issue(q, "SPECULATION-HANG", outcome_quote_of(q->story, block.discarded));
+    q->outcome->causes[q->outcome->n_causes - 1].quotes[1] =
+        outcome_quote_of(q->story, block.blocked);
+    return true;
+}
+
 // Returns the kind of the failure that ended the job.
 static enum log_failure judge_job_failure(struct inquiry *q)
 {
@@ -399,6 +417,8 @@ static enum log_failure judge_job_failure(struct inquiry *q)
         q->outcome->reason = kind == LOG_FAILURE_RECOVERY
                                  ? failure_kind_of(kind, false).title
                                  : "result partitions were deleted after a JobManager failover";
+    } else if (kind == LOG_FAILURE_NO_SLOTS && judge_blocked_nodes(q)) {
+        q->outcome->reason = "it got no slots, because its nodes stayed blocked as slow";
     } else {
         add_failure(q, event, true);
         q->outcome->reason = q->outcome->causes[0].title;
@@ -769,6 +789,10 @@ void outcome_of_run(struct outcome *outcome, const struct story *story, const st
         judge_interruption(&q);
     } else if (!is_state(outcome, "FINISHED")) {
         outcome->reason = "a user or a tool cancelled it; Flink does not log which";
+    }
+    // With restarts, such a job waits until somebody cancels it.
+    if (run->failing == STORY_NONE && !is_state(outcome, "FINISHED")) {
+        (void)judge_blocked_nodes(&q);
     }
     if (run->stalls.count > 0) {
         judge_stalls(&q);

@@ -10,6 +10,7 @@
 #include "database/grid/review.h"
 #include "database/query.h"
 #include "experiment/design.h"
+#include "hazards/timeouts.h"
 #include "util/allocate.h"
 #include "util/sort.h"
 
@@ -244,9 +245,59 @@ static bool acts_only_on_delay(const struct grid *grid, uint32_t axis)
     return true;
 }
 
+enum setting_kind { LOG_SETTING, OTHER_SETTING };
+
+static bool varies(const struct grid *grid, enum setting_kind kind)
+{
+    for (const struct grid_axis *axis = grid->axes; axis < grid->axes + grid->n_axes; axis++) {
+        if (ranking_is_varied(axis) && axis->is_log_setting == (kind == LOG_SETTING)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ranking_varies_log(const struct grid *grid)
+{
+    return varies(grid, LOG_SETTING);
+}
+
+bool ranking_compares_durations(const struct grid *grid)
+{
+    const bool can_differ = !grid->has_earlier_rule && varies(grid, OTHER_SETTING);
+    const struct grid_point *first = NULL;
+
+    // Speculative execution buys time with lost work, also where only a fault makes it act.
+    for (uint32_t a = 0; can_differ && a < grid->n_axes; a++) {
+        if (ranking_is_varied(&grid->axes[a]) && hazard_is_speculation_setting(grid->axes[a].key)) {
+            return true;
+        }
+    }
+    for (uint32_t i = 0; can_differ && i < grid->n_points; i++) {
+        const struct grid_point *point = &grid->points[i];
+
+        if (!ranking_is_in_grid(grid, i) || point->all[GRID_MAKESPAN].n == 0) {
+            continue;
+        }
+        for (uint32_t m = 0; first != NULL && m < count_parts(point); m++) {
+            if (fabs(grid_slowdown(part_of(first, m), part_of(point, m))) > STATS_SAME_DURATION) {
+                return true;
+            }
+        }
+        first = first != NULL ? first : point;
+    }
+    return false;
+}
+
+struct measure {
+    enum grid_metric metric;
+    bool weighs_io;
+    double least_bytes, least_requests;
+    double *unavoidable_ns; // of the metric, by part
+};
+
 // The geometric mean over the conditions, so that a small job counts as much as a large one.
-static double cost_of(const struct grid_point *point, enum grid_metric metric, double least_bytes,
-                      double least_requests)
+static double cost_of(const struct grid_point *point, const struct measure *measure)
 {
     double sum = 0;
 
@@ -255,29 +306,56 @@ static double cost_of(const struct grid_point *point, enum grid_metric metric, d
         const double negligible_ns = stats_negligible_ns(
             mean_of(part, GRID_MAKESPAN), stats_spared_share(part->runs, part->n_runs));
 
-        sum += log(fmax(mean_of(part, metric), fmax(1, negligible_ns))) +
-               BYTES_EXPONENT * log(fmax(mean_of(part, GRID_BYTES), least_bytes)) +
-               REQUESTS_EXPONENT * log(fmax(mean_of(part, GRID_REQUESTS), least_requests));
+        sum += log(fmax(mean_of(part, measure->metric) - measure->unavoidable_ns[m],
+                        fmax(1, negligible_ns)));
+        if (measure->weighs_io) {
+            sum += BYTES_EXPONENT * log(fmax(mean_of(part, GRID_BYTES), measure->least_bytes)) +
+                   REQUESTS_EXPONENT *
+                       log(fmax(mean_of(part, GRID_REQUESTS), measure->least_requests));
+        }
     }
     return exp(sum / count_parts(point));
+}
+
+// Against a whole duration, the I/O of the log would outweigh everything that the log saves.
+static void find_least_durations(const struct grid *grid, double *least_ns)
+{
+    for (uint32_t i = 0; i < grid->n_points; i++) {
+        for (uint32_t m = 0; ranking_is_in_grid(grid, i) && m < count_parts(&grid->points[i]);
+             m++) {
+            const double ns = grid_summarize_faultless(part_of(&grid->points[i], m)).mean;
+
+            least_ns[m] = ns > 0 && (least_ns[m] <= 0 || ns < least_ns[m]) ? ns : least_ns[m];
+        }
+    }
 }
 
 // Returns the costs by point, for the points of one step or, with GRID_NONE, for all.
 static double *list_costs(const struct ranking *t, uint32_t axis)
 {
     const struct grid *grid = t->grid;
-    const enum grid_metric metric = acts_only_on_delay(grid, axis) ? GRID_DELAY : GRID_LOST_WORK;
-    const double least_bytes = find_least_io(grid, GRID_BYTES);
-    const double least_requests = find_least_io(grid, GRID_REQUESTS);
+    const bool is_duration = ranking_compares_durations(grid);
+    const struct measure measure = {
+        .metric = is_duration                      ? GRID_MAKESPAN
+                  : acts_only_on_delay(grid, axis) ? GRID_DELAY
+                                                   : GRID_LOST_WORK,
+        .weighs_io = !is_duration || varies(grid, LOG_SETTING),
+        .least_bytes = find_least_io(grid, GRID_BYTES),
+        .least_requests = find_least_io(grid, GRID_REQUESTS),
+        .unavoidable_ns = util_calloc((size_t)grid_unpooled(grid)->n_points + 1, sizeof(double))};
     double *costs = util_calloc((size_t)grid->n_points + 1, sizeof(*costs));
 
+    if (is_duration && measure.weighs_io) {
+        find_least_durations(grid, measure.unavoidable_ns);
+    }
     for (uint32_t i = 0; i < grid->n_points; i++) {
         const struct grid_point *point = &grid->points[i];
         const bool is_row = ranking_is_in_grid(grid, i) && !point->is_excluded &&
                             (axis == GRID_NONE || ranking_is_in_table(t, axis, i));
 
-        costs[i] = is_row ? cost_of(point, metric, least_bytes, least_requests) : (double)NAN;
+        costs[i] = is_row ? cost_of(point, &measure) : (double)NAN;
     }
+    free(measure.unavoidable_ns);
     return costs;
 }
 
@@ -373,21 +451,17 @@ const struct grid_point *ranking_sampled_point(const struct ranking *t)
 // Without high availability, the log is written, but no new JobManager reads it.
 static bool lacks_log(const struct grid *grid)
 {
-    bool varies_log = false;
     bool has_bytes = false;
     struct grid_review review;
 
-    for (const struct grid_axis *axis = grid->axes; axis < grid->axes + grid->n_axes; axis++) {
-        if (ranking_is_varied(axis) && !axis->is_log_setting) {
-            return false;
-        }
-        varies_log |= ranking_is_varied(axis);
+    if (varies(grid, OTHER_SETTING) || !varies(grid, LOG_SETTING)) {
+        return false;
     }
     for (uint32_t i = 0; i < grid->n_points; i++) {
         has_bytes |= ranking_is_in_grid(grid, i) && mean_of(&grid->points[i], GRID_BYTES) > 0;
     }
-    if (!varies_log || !has_bytes || grid->source != NULL) {
-        return varies_log && !has_bytes;
+    if (!has_bytes || grid->source != NULL) {
+        return !has_bytes;
     }
     database_check(grid->queries, grid_review_init(&review, grid, &grid->points[own_point(grid)]));
     const bool lacks_reader = review.restored && review.scenario.config.ha.kind == MODEL_HA_NONE;
@@ -408,8 +482,10 @@ static enum ranking_gap check_runs(const struct ranking *t)
         return RANKING_FEW_HITS;
     }
     // A lost TaskManager causes no failover, so it counts by its lost work.
-    return t->grid->n_failover_runs > 0 || t->grid->n_causes > 0 ? RANKING_NO_GAP
-                                                                 : RANKING_NO_FAILURE;
+    return t->grid->n_failover_runs > 0 || t->grid->n_causes > 0 ||
+                   ranking_compares_durations(t->grid)
+               ? RANKING_NO_GAP
+               : RANKING_NO_FAILURE;
 }
 
 void ranking_conclude(struct ranking *t, uint32_t nearest)

@@ -64,6 +64,12 @@ uint32_t ranking_rank(const struct ranking *ranking, uint32_t *points, uint32_t 
 int ranking_choose(const struct grid *grid, uint32_t current, const double *costs,
                    struct ranking_row *rows, uint32_t *best);
 
+// Whether a setting of the event log has several values.
+bool ranking_varies_log(const struct grid *grid);
+// Whether a setting other than those of the event log changes the duration without a failure, or
+// belongs to speculative execution. Each point measures its delay from its own duration, so only
+// whole durations can then be compared.
+bool ranking_compares_durations(const struct grid *grid);
 // Whether runs are missing without which nothing may be recommended.
 bool ranking_is_incomplete(const struct grid *grid);
 // The point whose runs show how often a history is met.

@@ -177,14 +177,20 @@ static void read_sets(const struct grid *grid, const char *job, struct hazard_ov
     database_statement_release(&s);
 }
 
-// The sweep may have run in the folder of its database. Returns a path from malloc, or NULL.
+// The sweep may have run in the folder of its database, or in one above it. Returns a path from
+// malloc, or NULL.
 static char *find_scenario(const struct grid *grid, const char *stored)
 {
+    static const char *const steps[] = {"", "../", "../../", "../../../"};
     const char *database = grid->database.path;
-    const int folder_size = stored[0] != '/' ? (int)(util_base_name(database) - database) : 0;
-    char *path = util_is_file(stored) ? util_strdup(stored)
-                                      : util_format("%.*s%s", folder_size, database, stored);
+    char *path = util_strdup(stored);
 
+    for (size_t i = 0;
+         stored[0] != '/' && !util_is_file(path) && i < sizeof(steps) / sizeof(*steps); i++) {
+        free(path);
+        path = util_format("%.*s%s%s", (int)(util_base_name(database) - database), database,
+                           steps[i], stored);
+    }
     if (is_temporary(path) || !util_is_file(path)) {
         free(path);
         return NULL;

@@ -162,12 +162,19 @@ static void describe_end(const struct selection *selection, const struct span *s
 static const struct {
     enum grid_metric metric;
     const char *name;
-} effects[] = {{GRID_LOST_WORK, "lost work"},
-               {BAD_RUNS, "runs that end badly"},
-               {GRID_DELAY, "delay"},
-               {GRID_BYTES, "bytes written"},
-               {GRID_REQUESTS, "requests"}};
+} effects[] = {{GRID_MAKESPAN, "duration"},       {GRID_LOST_WORK, "lost work"},
+               {BAD_RUNS, "runs that end badly"}, {GRID_DELAY, "delay"},
+               {GRID_BYTES, "bytes written"},     {GRID_REQUESTS, "requests"}};
 #define EFFECTS (sizeof(effects) / sizeof(effects[0]))
+
+// Where whole durations are compared, they come first, and the delays say nothing.
+static bool is_compared(const struct selection *selection, size_t effect)
+{
+    const bool has_durations =
+        ranking_compares_durations(selection->rankings[selection->shown].grid);
+
+    return effects[effect].metric != (has_durations ? GRID_DELAY : GRID_MAKESPAN);
+}
 
 static void describe_span(const struct selection *selection, const struct span *span,
                           const char *name, struct util_text *text)
@@ -184,6 +191,9 @@ static size_t find_largest(const struct selection *selection, struct span *span,
     size_t i = 0;
 
     for (; i < EFFECTS; i++) {
+        if (!is_compared(selection, i)) {
+            continue;
+        }
         *n_axes = find_widest(selection, effects[i].metric, span);
         if (span->n_points > 0) {
             break;
@@ -196,15 +206,16 @@ void selection_describe_effect(const struct selection *selection, struct util_te
 {
     struct span span;
     uint32_t n_axes = 0;
+    const size_t first = is_compared(selection, 0) ? 0 : 1;
     const size_t i = find_largest(selection, &span, &n_axes);
 
-    if (i > 0 && n_axes > 0) {
-        util_text_add(text, "No swept value clearly changes the lost work. ");
+    if (i > first && n_axes > 0) {
+        util_text_format(text, "No swept value clearly changes the %s. ", effects[first].name);
     }
     if (i < EFFECTS) {
         util_shown(text, grid_axis_title(&span.grid->axes[span.axis]));
-        util_text_add(text,
-                      n_axes > 1 && i == 0 ? " has the largest effect: it changes " : " changes ");
+        util_text_add(text, n_axes > 1 && i == first ? " has the largest effect: it changes "
+                                                     : " changes ");
         describe_span(selection, &span, effects[i].name, text);
         util_text_add(text, ". ");
     }
@@ -222,7 +233,8 @@ static void describe_other_axis(const struct selection *selection, uint32_t axis
         const struct span span = span_axis(selection, axis, effects[i].metric);
         const bool is_io = span.metric == GRID_BYTES || span.metric == GRID_REQUESTS;
 
-        if (!is_named[is_io] && width_of(&span) > 0 && is_clear(&span)) {
+        if (!is_named[is_io] && is_compared(selection, i) && width_of(&span) > 0 &&
+            is_clear(&span)) {
             util_shown(text, is_named[0] ? "" : grid_axis_title(&span.grid->axes[axis]));
             util_text_add(text, is_named[0] ? ", and " : " changes ");
             describe_span(selection, &span, effects[i].name, text);
@@ -256,9 +268,10 @@ static void describe_balance(const struct ranking *t, struct util_text *text)
     const struct claim gain = ranking_compare(best, least, GRID_LOST_WORK);
 
     for (size_t i = 0; gain.state == CLAIM_BETTER && i < EFFECTS; i++) {
-        const struct claim cost = effects[i].metric != BAD_RUNS
-                                      ? ranking_compare(best, least, effects[i].metric)
-                                      : claim_unknown();
+        const struct claim cost =
+            effects[i].metric != BAD_RUNS && effects[i].metric != GRID_MAKESPAN
+                ? ranking_compare(best, least, effects[i].metric)
+                : claim_unknown();
 
         if (cost.state == CLAIM_WORSE && isfinite(cost.change.value)) {
             ranking_describe_values(t->grid, least, best, " ", text);
@@ -290,7 +303,7 @@ void selection_add_other_effects(const struct selection *selection, struct docum
         }
     }
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Effect", &text);
-    if (selection->n_with_runs == 1) {
+    if (selection->n_with_runs == 1 && !ranking_compares_durations(t->grid)) {
         describe_balance(t, &text);
     }
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Balance", &text);
@@ -321,7 +334,8 @@ enum axis_effect ranking_axis_effect(const struct ranking *t, uint32_t axis)
     }
     // A few runs can agree by chance.
     if (t->gap == RANKING_INCOMPLETE || t->gap == RANKING_FEW_RUNS || t->gap == RANKING_FEW_HITS ||
-        !is_flat(t, axis, GRID_LOST_WORK) || !is_flat(t, axis, GRID_DELAY)) {
+        !is_flat(t, axis, GRID_LOST_WORK) || !is_flat(t, axis, GRID_DELAY) ||
+        (ranking_compares_durations(t->grid) && !is_flat(t, axis, GRID_MAKESPAN))) {
         return AXIS_MATTERS;
     }
     return is_flat(t, axis, GRID_BYTES) && is_flat(t, axis, GRID_REQUESTS) ? AXIS_FLAT
@@ -436,12 +450,7 @@ static double find_unstored_share(const struct ranking *t)
 
 void ranking_describe_object_store(const struct ranking *t, struct util_text *text)
 {
-    bool varies_log = false;
-
-    for (uint32_t a = 0; a < t->grid->n_axes; a++) {
-        varies_log |= t->grid->axes[a].is_log_setting && ranking_is_varied(&t->grid->axes[a]);
-    }
-    if (varies_log && find_unstored_share(t) > 0) {
+    if (ranking_varies_log(t->grid) && find_unstored_share(t) > 0) {
         util_text_add(text, OBJECT_STORE ", which no pause or flush interval changes. To lose less "
                                          "work, move high-availability.storageDir to HDFS.");
     }

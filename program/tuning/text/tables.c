@@ -26,7 +26,9 @@ struct table {
     const struct selection *selection;
     const struct ranking *t; // NULL if the rows are conditions
     const struct grid *grid; // of the rows
-    struct util_unit work, delay;
+    struct util_unit work, delay, duration;
+    bool has_durations; // in place of the delay
+    bool has_faults;
     bool has_wrong, has_change, is_verbose;
     uint32_t section;  // the only axis that the present rows show; or GRID_NONE
     uint32_t baseline; // the point with which they are compared; or GRID_NONE
@@ -46,7 +48,7 @@ struct util_unit sweep_find_unit(const struct grid *grid, enum grid_metric metri
             largest = e->n > 0 ? fmax(largest, e->mean) : largest;
         }
     }
-    return metric == GRID_DELAY ? util_time_unit(largest) : util_slot_time_unit(largest);
+    return metric != GRID_LOST_WORK ? util_time_unit(largest) : util_slot_time_unit(largest);
 }
 
 // --- cells ---------------------------------------------------------------------------------------
@@ -63,21 +65,27 @@ int table_count_decimals(const struct grid_point *point, double size)
     return decimals;
 }
 
-void table_add_mean(const struct grid_point *point, enum grid_metric metric, struct util_unit unit,
-                    struct util_text *text)
+static void add_spread(const struct grid_point *point, const struct run_spread *spread,
+                       const char *lead, struct util_unit unit, struct util_text *text)
 {
-    const double value = point->all[metric].mean / unit.size;
+    const double value = spread->mean / unit.size;
     const int decimals = table_count_decimals(point, fabs(value));
 
     util_text_add(text, TAB);
-    if (point->all[metric].n == 0) {
+    if (spread->n == 0) {
         util_text_char(text, '-');
         return;
     }
-    // The delay of a run that was cut off is only a lower bound.
-    util_text_format(text, "%s%.*f",
-                     metric == GRID_DELAY && point->outcomes.has_early_cut ? ">" : "", decimals,
+    util_text_format(text, "%s%.*f", lead, decimals,
                      fabs(value) >= pow(10, -decimals) / 2 ? value : 0);
+}
+
+void table_add_mean(const struct grid_point *point, enum grid_metric metric, struct util_unit unit,
+                    struct util_text *text)
+{
+    // The delay of a run that was cut off is only a lower bound.
+    add_spread(point, &point->all[metric],
+               metric == GRID_DELAY && point->outcomes.has_early_cut ? ">" : "", unit, text);
 }
 
 static void add_io(const struct grid_point *point, struct util_text *text)
@@ -96,14 +104,29 @@ static const struct selection_objective *objective_column(const struct table *ta
     return objective != NULL && objective->name != NULL ? objective : NULL;
 }
 
+// A screen has no room for both durations and the I/O.
+static bool has_io(const struct table *table)
+{
+    return !table->has_durations || table->is_verbose || ranking_varies_log(table->grid);
+}
+
 static void add_headings(struct table *table)
 {
     struct util_text *text = &table->text;
+    const char *change = table->has_change ? TAB "Change" UNIT "95% CI" : "";
 
-    util_text_format(text, TAB "Failed%s" TAB "Lost" UNIT "%s%s" TAB "Delay" UNIT "%s",
-                     table->has_wrong ? TAB "Wrong" UNIT "output" : "", table->work.name,
-                     table->has_change ? TAB "Change" UNIT "95% CI" : "", table->delay.name);
-    util_text_add(text, TAB "Written" TAB "Requests");
+    util_text_format(text, TAB "Failed%s", table->has_wrong ? TAB "Wrong" UNIT "output" : "");
+    if (table->has_durations) {
+        util_text_format(text, TAB "Duration" UNIT "%s%s", table->duration.name, change);
+        if (table->has_faults) {
+            util_text_format(text, TAB "No fault" UNIT "%s", table->duration.name);
+        }
+        util_text_format(text, TAB "Lost" UNIT "%s", table->work.name);
+    } else {
+        util_text_format(text, TAB "Lost" UNIT "%s%s" TAB "Delay" UNIT "%s", table->work.name,
+                         change, table->delay.name);
+    }
+    util_text_add(text, has_io(table) ? TAB "Written" TAB "Requests" : "");
     if (objective_column(table) != NULL) {
         util_text_format(text, TAB "%s", objective_column(table)->name);
     }
@@ -154,6 +177,34 @@ static const char *find_mark(const struct table *table, uint32_t index)
     return grid_misses_bound(&grid->points[index]) ? "misses bound" : NULL;
 }
 
+static void add_costs(struct table *table, uint32_t index)
+{
+    const struct grid_point *point = &table->grid->points[index];
+    const enum grid_metric first = table->has_durations ? GRID_MAKESPAN : GRID_LOST_WORK;
+    struct util_text *text = &table->text;
+
+    table_add_mean(point, first, table->has_durations ? table->duration : table->work, text);
+    if (table->has_change && table->baseline != GRID_NONE && index != table->baseline) {
+        const struct claim change =
+            ranking_compare(&table->grid->points[table->baseline], point, first);
+
+        util_text_add(text, TAB);
+        ranking_describe_change(&change, false, text);
+    } else if (table->has_change) {
+        util_text_add(text, TAB "-");
+    }
+    if (!table->has_durations) {
+        table_add_mean(point, GRID_DELAY, table->delay, text);
+        return;
+    }
+    if (table->has_faults) {
+        const struct run_spread faultless = grid_summarize_faultless(point);
+
+        add_spread(point, &faultless, "", table->duration, text);
+    }
+    table_add_mean(point, GRID_LOST_WORK, table->work, text);
+}
+
 // Completes a row that has its values.
 static void add_results(struct table *table, uint32_t index)
 {
@@ -168,18 +219,10 @@ static void add_results(struct table *table, uint32_t index)
     if (table->has_wrong) {
         util_text_format(text, TAB "%" PRIu32, cell.wrong);
     }
-    table_add_mean(point, GRID_LOST_WORK, table->work, text);
-    if (table->has_change && table->baseline != GRID_NONE && index != table->baseline) {
-        const struct claim change =
-            ranking_compare(&table->grid->points[table->baseline], point, GRID_LOST_WORK);
-
-        util_text_add(text, TAB);
-        ranking_describe_change(&change, false, text);
-    } else if (table->has_change) {
-        util_text_add(text, TAB "-");
+    add_costs(table, index);
+    if (has_io(table)) {
+        add_io(point, text);
     }
-    table_add_mean(point, GRID_DELAY, table->delay, text);
-    add_io(point, text);
     if (objective_column(table) != NULL) {
         const char *own =
             objective_column(table)->cells[grid_point_index(table->selection->grid, point->id)];
@@ -532,7 +575,7 @@ static void add_caption(const struct table *table, const struct ranking *t, cons
     util_text_format(&text, "%s%s%s:", table->grid->has_fixes ? ", and all fixes" : "",
                      selection_departs_from_rows(table->selection) ? " (not the advised options)"
                                                                    : "",
-                     table->grid->has_usual_io ? "; I/O without failure" : "");
+                     table->grid->has_usual_io && has_io(table) ? "; I/O without failure" : "");
     document_add(document, DOCUMENT_LEAD, from, NULL, &text);
 }
 
@@ -602,6 +645,9 @@ static void add_tables(const struct selection *selection, const struct ranking *
                           .grid = is_compared ? t->grid : selection->grid,
                           .work = sweep_find_unit(selection->grid, GRID_LOST_WORK),
                           .delay = sweep_find_unit(selection->grid, GRID_DELAY),
+                          .duration = sweep_find_unit(selection->grid, GRID_MAKESPAN),
+                          .has_durations = ranking_compares_durations(t->grid),
+                          .has_faults = t->setup.n_faults > 0,
                           .section = GRID_NONE};
 
     for (uint32_t i = 0; !table.has_wrong && i < table.grid->n_points; i++) {

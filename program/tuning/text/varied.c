@@ -18,8 +18,11 @@
 static void describe_gain(const struct selection *selection, struct util_text *text)
 {
     const struct ranking *t = &selection->rankings[selection->shown];
-    static const enum grid_metric metrics[] = {GRID_LOST_WORK, GRID_DELAY, GRID_BYTES};
-    static const char *const names[] = {"lost work", "delay", "bytes written"};
+    const bool has_durations = ranking_compares_durations(t->grid);
+    const enum grid_metric metrics[] = {has_durations ? GRID_MAKESPAN : GRID_LOST_WORK,
+                                        has_durations ? GRID_LOST_WORK : GRID_DELAY, GRID_BYTES};
+    const char *const names[] = {has_durations ? "duration" : "lost work",
+                                 has_durations ? "lost work" : "delay", "bytes written"};
     const struct grid *grid = t->grid;
     const char *lead = ": ";
 

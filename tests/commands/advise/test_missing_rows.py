@@ -71,7 +71,8 @@ class Advice(Case):
         self.assertNotIn('OVERWRITE', known)
 
     def test_an_open_risk_is_named_if_job_recovery_is_enabled(self):
-        self.assertRegex(self.advise('publish.yaml', 'fixed.yaml'), r'\nCheck .*\(OVERWRITE\)')
+        self.assertRegex(self.advise('publish.yaml', 'fixed.yaml'),
+                         r'\nCheck (.*\n )*.*\(OVERWRITE\)')
 
     def test_commands_warn_even_if_no_run_loses_rows(self):
         self.user.write('a.yaml', 'config-file: fixed.yaml\n' + self.user.read(

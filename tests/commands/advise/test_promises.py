@@ -141,6 +141,10 @@ class Consent(Advising):
     def test_transactions_that_a_failover_outlasts_hold_job_recovery_back(self):
         self.start(SAFE | {RECOVERY: 'false', 'restart-strategy.type': 'exponential-delay'},
                    config='[config.yaml, job.sql]', profile='flink-2.3')
+        self.user.write('job.yaml', re.sub(
+            r'(?m)^ +- \{name: write.*\n',
+            r'\g<0>    - {name: commit, parallelism: 6, duration: 1 s, inputs: [write]}\n',
+            self.user.read('job.yaml')))
         self.user.write('job.sql', TRANSACTIONS)
         self.user.write('config.yaml', self.user.read('config.yaml') +
                         '# recoup: allow SINK-TWICE until 2999-01-01, upserts\n')

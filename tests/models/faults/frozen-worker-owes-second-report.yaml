@@ -15,5 +15,6 @@ faults: [
   {on: store.list, nth: 2, kill: jobmanager},
   {during: replay, nth: 2, freeze: taskmanager},
   {during: checkpoint, kill: jobmanager}]
+seed: 2
 stop-at: 2 d
 engine: {record-limit: 512 kb, early-reports: true}

@@ -543,15 +543,20 @@ class Play(unittest.TestCase):
 
     def test_speculative_copies_are_drawn(self):
         count = '''const canvas = document.getElementById("today");
-            const colour = getComputedStyle(document.querySelector(".swatch.copy")).backgroundColor;
+            const swatch = document.querySelector(".swatch.copy-won");
+            const colour = getComputedStyle(swatch).backgroundColor;
             const {data} = canvas.getContext("2d").getImageData(0, 0, canvas.width, 200);
             return data.filter((_, i) => i % 4 === 0 &&
                 `rgb(${data.slice(i, i + 3).join(", ")})` === colour).length'''
         self.browser.resize(1280, 800)
         for enabled in True, False:
-            self.page('../docs/examples/slow-node', '--no-tune', '--set',
+            self.page('../docs/examples/slow-node', '--no-tune', '--seed=2', '--set',
                       f'config.execution.batch.speculative.enabled={str(enabled).lower()}')
             self.assertEqual(self.browser.run(count) > 100, enabled)
+            shown = self.browser.run('return document.body.innerText')
+            self.assertIn('Slow TaskManager', shown)
+            for words in 'Copy won', 'Copy lost', 'join: 4 copies won':
+                self.assertEqual(words in shown, enabled, words)
 
     def test_a_seed_is_exact_or_an_error(self):
         enter = ('const seed = document.querySelector("input[inputmode]"); seed.value = "%s";'

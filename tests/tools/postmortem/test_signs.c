@@ -64,6 +64,8 @@ static const struct example examples[] = {
     {SIGN_PARALLELISM, "Parallelism of JobVertex: a (" VERTEX ") is decided to be 24."},
     {SIGN_CHECKPOINT, "Completed checkpoint 1 for job " JOB " (0 bytes)."},
     {SIGN_GLOBAL_FAILURE, "Trying to recover from a global failure."},
+    {SIGN_MESSAGE_DISCARDED, "a.JobMaster has not been started yet. Discarding message RunAsync"},
+    {SIGN_NODE_BLOCKED, "Newly added 1 blocked nodes. Total 1 blocked nodes currently."},
     {SIGN_REPORT_TIMEOUT, "Timeout occurred after 30000 ms while fetching partition(s) ([a])."},
     {SIGN_WORKER_REGISTERS, "Registering TaskManager with ResourceID tm-1 (pekko://a) at"},
     {SIGN_WORKER_ENDED, "Worker tm-1 is terminated. Diagnostics: Pod terminated"},

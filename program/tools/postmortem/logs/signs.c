@@ -58,6 +58,8 @@ static const struct sign_row rows[] = {
     {SIGN_CHECKPOINT, "Completed checkpoint ", " for job ", "1.20"},
     {SIGN_GLOBAL_FAILURE, "Trying to recover from a global failure", NULL, "1.20"},
     {SIGN_HYBRID_FAILS, "HybridSourceSplitEnumerator.handleSplitRequest(", NULL, "1.20"},
+    {SIGN_MESSAGE_DISCARDED, "JobMaster has not been started yet", "RunAsync", "1.20"},
+    {SIGN_NODE_BLOCKED, "Newly added ", " blocked nodes", "1.20"},
     {SIGN_REPORT_TIMEOUT, "Timeout occurred after ", " while fetching partition", "1.20"},
     {SIGN_WORKER_REGISTERS, "Registering TaskManager with ResourceID ", " (", "1.20"},
     {SIGN_WORKER_ENDED, "Worker ", " is terminated. Diagnostics: ", "1.20"},

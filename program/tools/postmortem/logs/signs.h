@@ -44,7 +44,9 @@ enum sign {
     SIGN_PARALLELISM,
     SIGN_CHECKPOINT, // so the job is a streaming job
     SIGN_GLOBAL_FAILURE,
-    SIGN_HYBRID_FAILS, // a HybridSource's enumerator rejects a request
+    SIGN_HYBRID_FAILS,      // a HybridSource's enumerator rejects a request
+    SIGN_MESSAGE_DISCARDED, // by a JobMaster that has not yet started
+    SIGN_NODE_BLOCKED,
     SIGN_REPORT_TIMEOUT,
     SIGN_WORKER_REGISTERS,
     SIGN_WORKER_ENDED,     // as Kubernetes or YARN reports it

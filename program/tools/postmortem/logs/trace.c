@@ -185,6 +185,7 @@ enum log_failure log_failure_of(const char *message)
         {LOG_FAILURE_SHUFFLE_SERVICE, CELEBORN "common.exception."},
         {LOG_FAILURE_DISK_FULL, "No space left on device"},
         {LOG_FAILURE_NETWORK_BUFFERS, "Insufficient number of network buffers"},
+        {LOG_FAILURE_SOURCE_EVENT, "implement SupportsHandleExecutionAttemptSourceEvent"},
         {LOG_FAILURE_RECOVERY, "Recover failed from JM failover"},
         {LOG_FAILURE_WORKER_LOST, "The TaskExecutor is shutting down"},
         {LOG_FAILURE_WORKER_LOST, "The TaskManager is shutting down"},
