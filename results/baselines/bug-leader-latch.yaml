@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: bug-leader-latch
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -10,12 +10,14 @@ reasons:
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 100%, lost-work: 0.01468 slot-h, delay: 2.004 min, written: 0 KiB, requests: 0, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 100%, lost-work: 0.01468 slot-h, delay: 2.004 min, written: 0 KiB, requests: 0, seeds: 1, model: 18, recoup: '0.14.0'}
   - {why: 'A JobManager that resumes with an expired session can fail its job, which takes a random draw.', bad-runs: 100%, lost-work: 0.01468 slot-h, delay: 2.004 min, written: 0 KiB, requests: 0, seeds: 1, model: 19, recoup: '0.15.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 100%, lost-work: 0.01468 slot-h, delay: 2.004 min, written: 0 KiB, requests: 0, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 84d6e48e5cf1f1dbb025dfb7933c2f94
+passed-as: 'f6b76403084ef06540162e6a94b0ed83'
 scenario-file: '../../scenarios/bugs/leader-latch.yaml'
 not-simulated: []
-recoup: '0.15.0'
-model: 19
-source-digest: '325fc220a809f1c2'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: TIMEOUT

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: bug-master-wakes
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -10,12 +10,14 @@ reasons:
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 100%, lost-work: 0.02038 slot-h, delay: 1.252 min, written: 0 KiB, requests: 0, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 100%, lost-work: 0.02038 slot-h, delay: 1.252 min, written: 0 KiB, requests: 0, seeds: 1, model: 18, recoup: '0.14.0'}
   - {why: 'A JobManager that resumes with an expired session can fail its job, which takes a random draw.', bad-runs: 100%, lost-work: 0.02038 slot-h, delay: 1.252 min, written: 0 KiB, requests: 0, seeds: 1, model: 19, recoup: '0.15.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 100%, lost-work: 0.02038 slot-h, delay: 1.252 min, written: 0 KiB, requests: 0, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 2f294a2774395104dd19c8e649ab28fb
+passed-as: '87e38e206826a18346c94406b32b424f'
 scenario-file: '../../scenarios/bugs/master-wakes.yaml'
 not-simulated: []
-recoup: '0.15.0'
-model: 19
-source-digest: '325fc220a809f1c2'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FAILED

@@ -10,28 +10,29 @@ reasons:
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 9.069 KiB, requests: 23, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 9.069 KiB, requests: 23, seeds: 1, model: 18, recoup: '0.14.0'}
   - {why: 'Model 20: restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 8.613 KiB, requests: 23, seeds: 1, model: 20, recoup: '0.16.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 100%, lost-work: 0.045 slot-h, delay: 1.508 min, written: 8.613 KiB, requests: 23, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 9b5dab8e394e1f86b84a1e316b9f093b
 passed-as: 'dbfefe0b0219e1f4b5c33f719a2a1fdf'
 scenario-file: '../../scenarios/bugs/next-recovery.yaml'
 not-simulated: []
 recoup: '0.16.0'
 model: 20
-source-digest: 'fa7b9df453e1124f'
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: TIMEOUT
     events: 68
-    fingerprint: bec651ccc8e673b2400996b22df3d42c
+    fingerprint: eb2f6a580d72eb1ba82bd50256efe231
     layers:
       F1: 75485d0536a45b2205d59138c34697c3
-      F2: a52f187e5eac63e644625788fc967d0e
+      F2: fb5b5a00968b6eb712ba52ce3769694a
       F3: a27e9aa1ee5b232a11597d3c436b4d92
       F4: 998aafa1d240e153b70747969af2188f
       F5: c694a6dfce7b230423609c179fa48c25
       F6: 0adccc9d3c9da5faa332404a459d393c
     spacing: 16
     points: [
-      b1dc70bf0b6f5c5a, a9837d21a083f9c4, ea48139246d46b9c, 057b084bd1c12e1f]
+      3482d8c60b6f5c5a, c9ad5f24a083f9c4, fbda330046d46b9c, c1998b54d1c12e1f]
 metrics:
   events: {values: [68], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [2507020000000], better: lower, tolerance: 1%, gate: true}

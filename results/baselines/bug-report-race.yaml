@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: bug-report-race
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,27 +9,29 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 100%, lost-work: 0.03458 slot-h, delay: 1.667 min, written: 8.08 KiB, requests: 16, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 100%, lost-work: 0.03458 slot-h, delay: 1.667 min, written: 8.08 KiB, requests: 16, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 100%, lost-work: 0.03458 slot-h, delay: 1.667 min, written: 8.08 KiB, requests: 16, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 100%, lost-work: 0.03458 slot-h, delay: 1.667 min, written: 8.08 KiB, requests: 16, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: d633b3b2c503ed4571b38ffc13eba84f
+passed-as: 'e56f71db3a4654bfa9ef265679d9058b'
 scenario-file: '../../scenarios/bugs/report-race.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FAILED
     events: 39
-    fingerprint: 681df83eee7e0e4a60dc476a54ec8b66
+    fingerprint: a4722029b8d45b5693f46da59def5d93
     layers:
       F1: 1d53751b5bc214a1798eba22ff184995
-      F2: 0e1406a02b55a0fd3f3079a728d6631c
+      F2: 6623b7052a23069bceca817349651f70
       F3: 2919ce8af530a3fc18817b40ed9bf06f
       F4: 1d7b0f700c0420eb89b2cb4c96f5ae45
       F5: 2c0a8a99dc147d5445c3b49d035665b2
       F6: 80e75db0acd6cc444c2e7d6484cb2407
     spacing: 16
     points: [
-      1755071c0b6f5c5a, 41bc3932a083f9c4]
+      920baf650b6f5c5a, 21921b37a083f9c4]
 metrics:
   events: {values: [39], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [100000000000], better: lower, tolerance: 1%, gate: true}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: c5-1-sources-finished
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,28 +9,30 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.006944 slot-h, delay: 0.25 min, written: 43.86 KiB, requests: 21, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.006944 slot-h, delay: 0.25 min, written: 43.86 KiB, requests: 21, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.006944 slot-h, delay: 0.25 min, written: 43.86 KiB, requests: 21, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.006944 slot-h, delay: 0.25 min, written: 43.86 KiB, requests: 21, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 9579be2102c151f55417d2f4df538b78
+passed-as: '7fce242c1ed2731911d74d9635d139df'
 scenario-file: '../../scenarios/upstream/c5-1-sources-finished.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 93
-    fingerprint: 7cf597e431fb54d6e04ddcaa130b9c46
+    fingerprint: 933634c302902452b53f16c271280e53
     layers:
       F1: 2f37a994d39afe9940dff38f29485949
-      F2: 92ea6f0a8814896afb7beff1d0749d7b
-      F3: 1f22fd9e4a5261d33037a324e42d9291
+      F2: 4f5e85d7d771082b8c470badd9ed9312
+      F3: 25250b2216100d17f35032fb06003a3a
       F4: c15c8175fd18492973ccc51856102bd7
-      F5: e2f717cf27892613f9348b3ea0e3f4f9
+      F5: 945d5265c292a2ee7a5a8bfc8307fea6
       F6: 34fb2367486e78e32aa3c802ef858624
     spacing: 16
     points: [
       2a87f6ee316a984f, 8a3740f09eea077b, 447b811cd54c620a, 50459c47d54c620a,
-      a04bbdf8cf3fa516]
+      4f9b1adccf3fa516]
 metrics:
   events: {values: [93], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [50000000000], better: lower, tolerance: 1%, gate: true}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: c5-2-coordinator-without-snapshot
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,28 +9,30 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.01194 slot-h, delay: 0.3 min, written: 55.92 KiB, requests: 32, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.01194 slot-h, delay: 0.3 min, written: 55.92 KiB, requests: 32, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.01194 slot-h, delay: 0.3 min, written: 55.92 KiB, requests: 32, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.01194 slot-h, delay: 0.3 min, written: 55.92 KiB, requests: 32, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: dc56a64c7273d05906a684b277088a86
+passed-as: 'ee1f06d6b46030a4e2e2e34eb14b126d'
 scenario-file: '../../scenarios/upstream/c5-2-coordinator-without-snapshot.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 123
-    fingerprint: f50f9e3b89ce40a75d34569950f51093
+    fingerprint: 5df67f3cfa7636725c8763ecefb04b03
     layers:
       F1: 0583e97a0bb4e65158ec8c4979b0bb81
-      F2: 92ea6f0a8814896afb7beff1d0749d7b
-      F3: e5a4042dbad54fb881f689dbfc349c0d
+      F2: 4f5e85d7d771082b8c470badd9ed9312
+      F3: 207a5dd3bae3028e81d23dff366f9688
       F4: d4ade583fe97d7fb4df586e140dd06d0
-      F5: 39963b477325a28580d3e99dc7c302e9
+      F5: ceddc4e8f4c0208d14b73dd13cdc19c9
       F6: b155ae17e32f43a695d85355928f483f
     spacing: 16
     points: [
       2a87f6ee316a984f, 8bdb74da316a984f, 2a4c6a23ba80fb4a, b627f47e76724c56,
-      36ec39aa76724c56, 46ead8fb8f2e73f8, 3a0f7a4328d18a8f]
+      36ec39aa76724c56, 46ead8fb8f2e73f8, 198a190428d18a8f]
 metrics:
   events: {values: [123], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [53000000000], better: lower, tolerance: 1%, gate: true}

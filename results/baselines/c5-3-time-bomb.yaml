@@ -10,30 +10,31 @@ reasons:
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.02222 slot-h, delay: 0.5833 min, written: 58.41 KiB, requests: 35, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.02222 slot-h, delay: 0.5833 min, written: 58.41 KiB, requests: 35, seeds: 1, model: 18, recoup: '0.14.0'}
   - {why: 'Model 20: restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.02222 slot-h, delay: 0.5833 min, written: 58.41 KiB, requests: 35, seeds: 1, model: 20, recoup: '0.16.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.02222 slot-h, delay: 0.5833 min, written: 58.41 KiB, requests: 35, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: f721f8e9c3e3e8a44988206a0b085821
 passed-as: '3af19c6268d52fa938fd62339da9a59e'
 scenario-file: '../../scenarios/upstream/c5-3-time-bomb.yaml'
 not-simulated: []
 recoup: '0.16.0'
 model: 20
-source-digest: 'fa7b9df453e1124f'
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 144
-    fingerprint: c375781696acc166afdb2ca4efdfb26c
+    fingerprint: 97a6d92f25d7a103fc36bfef114e67f7
     layers:
       F1: fee07549d897440c7da49713765998ed
-      F2: dd4e6b60add5b4445c71833d188e5e16
-      F3: c92a108176249384b677815f6900d417
+      F2: 8b5b3f7e8f7902669626d8ac0a76d60b
+      F3: f2cc2260440c4f2d14fe1555f6bd29f1
       F4: 2d59df7be34c4076379cb054d0356a2b
-      F5: 986f26e818da959562c1217441ca2195
+      F5: 6046c82cf0e782c334bd5e82c27f6536
       F6: 2c7ebc5c3ed202b67916c0f6789d25a8
     spacing: 16
     points: [
       1ba13481316a984f, 06fb37174ffd89e5, 348dc2c786827e62, e76a6a7286827e62,
       12d56cc852eb202b, 83bcffe216534e41, cefac6852496ed80, ac52bfd9b716907c,
-      65fb660a1bdb8e09]
+      afb97f8b1bdb8e09]
 metrics:
   events: {values: [144], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [70000000000], better: lower, tolerance: 1%, gate: true}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: c5-4-partition-missing
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,28 +9,30 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.009722 slot-h, delay: 0.4333 min, written: 48.29 KiB, requests: 27, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.009722 slot-h, delay: 0.4333 min, written: 48.29 KiB, requests: 27, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.009722 slot-h, delay: 0.4333 min, written: 48.29 KiB, requests: 27, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.009722 slot-h, delay: 0.4333 min, written: 48.29 KiB, requests: 27, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 9c461434cf1d1819210f85f2c5f6f0e4
+passed-as: 'eba6b4eff812f20ac3751bf86147f20c'
 scenario-file: '../../scenarios/upstream/c5-4-partition-missing.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 109
-    fingerprint: 6a7022f8cebe49d0443d147bcc6b5f6e
+    fingerprint: e9802e230b19109b6aaeca808a644022
     layers:
       F1: 24f617b8ae5319ead2d1d3e5649e3596
-      F2: dd4e6b60add5b4445c71833d188e5e16
-      F3: b276684f76aa74ec27698a62ed594611
+      F2: 8b5b3f7e8f7902669626d8ac0a76d60b
+      F3: 624a18233933ffbb526d8edb9c766ffa
       F4: 564e229a09899d89bd6853e0a3f9d92f
-      F5: 267e99450c7b1e0eb22a41cb838e6d8b
+      F5: 86766d7b5556ca510453c81b7802c8f2
       F6: 815d8f492c1fddf139ff77bc317f219a
     spacing: 16
     points: [
       1ba13481316a984f, 2eccae909eea077b, ed954bc0d54c620a, 8a57a0d8d54c620a,
-      b2911e6a050c7b7f, d070b35b1e4cbf3a]
+      b2911e6a050c7b7f, 545560b91e4cbf3a]
 metrics:
   events: {values: [109], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [61000000000], better: lower, tolerance: 1%, gate: true}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: c5-5-everything-finished
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,28 +9,30 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.0005556 slot-h, delay: 0.2 min, written: 48.11 KiB, requests: 29, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.0005556 slot-h, delay: 0.2 min, written: 48.11 KiB, requests: 29, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.0005556 slot-h, delay: 0.2 min, written: 48.11 KiB, requests: 29, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.0005556 slot-h, delay: 0.2 min, written: 48.11 KiB, requests: 29, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 4870855e46bccc212d1624b0a8b90a32
+passed-as: 'da6debc02952fd8c1b6bccf5ea2013b8'
 scenario-file: '../../scenarios/upstream/c5-5-everything-finished.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 95
-    fingerprint: 427c71f1bc8856a2eb7f11bc79e17708
+    fingerprint: 8c3c849028ffb94511479ff04d2b8680
     layers:
       F1: 100b3d913111a591be64a5c6f50e597e
-      F2: 92ea6f0a8814896afb7beff1d0749d7b
-      F3: 01568cd93763d9321ac7d2a291c5e092
+      F2: b59a8abf0f407d1dd492d89aacfec736
+      F3: e5d7c2a262593a411a197a86874b645f
       F4: 3f9bb0b4107b6e3b609e6b58829231cd
-      F5: 77e0b435e592f52e1bc7f65ffab91f96
+      F5: 27e76aa37b5ea398173b90aafb0d6306
       F6: 49a5bad679a0e19621e37afaa189ee13
     spacing: 16
     points: [
-      2a87f6ee316a984f, 8a3740f09eea077b, 25333dcff732db2f, a8cab98eb942501b,
-      4f7d6aa094bf0eca]
+      2a87f6ee316a984f, 8a3740f09eea077b, 070966caf732db2f, 5b40218b18ef7e71,
+      bcf7f2a5c4016fa3]
 metrics:
   events: {values: [95], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [52000000000], better: lower, tolerance: 1%, gate: true}
@@ -72,8 +74,8 @@ metrics:
   io-cost-nanousd: {values: [0], better: lower, tolerance: 1%, gate: true}
   protection-recording: {values: [42000000000], better: higher, tolerance: 1%, gate: false}
   protection-unprotected: {values: [0], better: lower, tolerance: 1%, gate: true}
-  heap-needed: {values: [25287010], better: lower, tolerance: 1%, gate: false}
-  heap-peak: {values: [25280176], better: lower, tolerance: 1%, gate: false}
+  heap-needed: {values: [25288141], better: lower, tolerance: 1%, gate: false}
+  heap-peak: {values: [25288141], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [2888], better: lower, tolerance: 1%, gate: false}
   shuffle-peak: {values: [12582912], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}

@@ -10,29 +10,30 @@ reasons:
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.02083 slot-h, delay: 0.4167 min, written: 64.05 KiB, requests: 30, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.02083 slot-h, delay: 0.4167 min, written: 64.05 KiB, requests: 30, seeds: 1, model: 18, recoup: '0.14.0'}
   - {why: 'Model 20: restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.02083 slot-h, delay: 0.4167 min, written: 64.69 KiB, requests: 30, seeds: 1, model: 20, recoup: '0.16.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.02083 slot-h, delay: 0.4167 min, written: 64.69 KiB, requests: 30, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: a14a49cc394995b77de490ac23933890
 passed-as: 'ec4af231061b78d6160140f088a0ca35'
 scenario-file: '../../scenarios/upstream/c5-7-replay-fails.yaml'
 not-simulated: []
 recoup: '0.16.0'
 model: 20
-source-digest: 'fa7b9df453e1124f'
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 112
-    fingerprint: 134d24110caf040b55794aded9b8b9a4
+    fingerprint: 6b06a6ccd9a394d83d67eb88db707a37
     layers:
       F1: 125cfe991c9b31c33ae93ef7dceb7896
-      F2: 92ea6f0a8814896afb7beff1d0749d7b
-      F3: b7b4fb09dc80c78099c34fc7344c038b
+      F2: 4f5e85d7d771082b8c470badd9ed9312
+      F3: 4832add287a8071316d2b41de96b506a
       F4: 800e6471c6a26564992d4c1e3968993f
-      F5: 9e2aeaceccf7184d8ae226c2e1d989f8
+      F5: 9f6e5ebd5eae62df59b2e3352adc3057
       F6: e4fb2143f3979f5f386870edb77b806a
     spacing: 16
     points: [
       2a87f6ee316a984f, 8a3740f09eea077b, b54babf21b6a1470, c2841b9db00a4c2d,
-      133dad50b00a4c2d, 8a7c511be898e2ca, f46edd3666bf6c4f]
+      133dad50b00a4c2d, bc85da9de898e2ca, c29756b066bf6c4f]
 metrics:
   events: {values: [112], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [60000000000], better: lower, tolerance: 1%, gate: true}

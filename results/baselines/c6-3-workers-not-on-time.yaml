@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: c6-3-workers-not-on-time
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,23 +9,25 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.03333 slot-h, delay: 0.4167 min, written: 214.1 KiB, requests: 19, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.03333 slot-h, delay: 0.4167 min, written: 214.1 KiB, requests: 19, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.03333 slot-h, delay: 0.4167 min, written: 214.1 KiB, requests: 19, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.03333 slot-h, delay: 0.4167 min, written: 214.1 KiB, requests: 19, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: e22e7860aa6f6a1d360abd4bf61a15ec
+passed-as: '1e4f49d253ec0a8f113df8112beea75f'
 scenario-file: '../../scenarios/upstream/c6-3-workers-not-on-time.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 147
-    fingerprint: 45e3cf28bb344cf8694a87f0713b5237
+    fingerprint: 3330b6380c585b28d8e7b817ee52a27e
     layers:
       F1: ffb376887d55ee1e3ba668119b243397
       F2: 022a25dda27a33d45e3f94e87ca0d8cb
-      F3: 81e3c54dcb297bb39612397fb76ced1d
+      F3: bf86736b5c1f9adac67858d5dcf7939f
       F4: e70a678b0818c956ae9a76ee683b1556
-      F5: 48d87e6a2c562d5b683842bc3e78e774
+      F5: 09a1d88e6e98655aa327c181e7f8774d
       F6: e3d3f5360c5450a6c7e53d8742b51428
     spacing: 16
     points: [

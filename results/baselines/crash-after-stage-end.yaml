@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: crash-after-stage-end
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,20 +9,22 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0.6564 min, written: 729.8 KiB, requests: 30, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0.6564 min, written: 729.8 KiB, requests: 30, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0.6564 min, written: 729.8 KiB, requests: 30, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0.6564 min, written: 729.8 KiB, requests: 30, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 4338e1df2d8289cd48b4f95264c90b55
+passed-as: 'f966e0f8e432ba056df959191c18dff7'
 scenario-file: '../../scenarios/crash-after-stage-end.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1067
-    fingerprint: 0ddc7b773046f8f6b20c7e348d29a285
+    fingerprint: 96a04c731b45fff5abe63b0af47b5cd3
     layers:
       F1: af30b1407d106c38112d8df6df363c4d
-      F2: 876162b87ec1512c01b5b1a6d5415002
+      F2: c1968b92831b13b8b9eb00739c1ee246
       F3: 0be2e1747decaa08249c19710bfc4535
       F4: 57f4f7d5008f2235445cdf076f2b849f
       F5: 3eeb4d613c4ff9c8404c9499bb90802a
@@ -32,7 +34,7 @@ runs:
       7fbdb20959fddb26, 2822e04b1f61b91d, 4d9a5c621f61b91d, 46770e7f1f61b91d,
       bb8d0aec1f61b91d, 3af530001f61b91d, 96a0738e1f61b91d, 29079e321f61b91d,
       9ce5ca9c1f61b91d, c4697b79d8d8a908, 428c6271d8d8a908, e3b0bad2d8d8a908,
-      0e519872b9913141, 4683d7c21bd3d5aa, d6dcc0f3bcdc8331, b8da0a5a52458cfc]
+      0e519872b9913141, 4683d7c21bd3d5aa, d6dcc0f3bcdc8331, 1228e1b952458cfc]
 metrics:
   events: {values: [1067], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [98411103721], better: lower, tolerance: 1%, gate: true}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: crash-before-stage-end
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,23 +9,25 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.2128 slot-h, delay: 1.086 min, written: 847.1 KiB, requests: 42, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.2128 slot-h, delay: 1.086 min, written: 847.1 KiB, requests: 42, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.2128 slot-h, delay: 1.086 min, written: 847.1 KiB, requests: 42, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.2128 slot-h, delay: 1.086 min, written: 847.1 KiB, requests: 42, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 9bb9d197cf26803f3a3d6dea480c36c1
+passed-as: '7999970e62c0778f35373b6fb13e1901'
 scenario-file: '../../scenarios/crash-before-stage-end.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1221
-    fingerprint: 4e0fc3c1d6d2ce7887e3cee5dc34aacb
+    fingerprint: 1d9dc615bd2eaef418ab7c48511c47d4
     layers:
       F1: 785af0001496a2f28747f8449e0eadfd
-      F2: 315b452a5df9e391ff558e9958cffa37
-      F3: 4eb969a6d89d0b2a2f410ccb26f171a9
+      F2: 65b51a0b13f778b80183ed215754bdf3
+      F3: 8c3d1faa68d74ce38afe167a19d98def
       F4: b65e392e2fc7dc77cb11013d440ff017
-      F5: 84dbe552faec33f451e8f8376a620388
+      F5: 272721815bf8da3be91dd7c9fdb03236
       F6: dc0c17f3dbc4dfa14f8aa02948eb66d5
     spacing: 64
     points: [
@@ -33,7 +35,7 @@ runs:
       bb8d0aec1f61b91d, 3af530001f61b91d, 96a0738e1f61b91d, 29079e321f61b91d,
       9ce5ca9c1f61b91d, c4697b79d8d8a908, 428c6271d8d8a908, e3b0bad2d8d8a908,
       0e519872b9913141, 4683d7c21bd3d5aa, d6dcc0f3bcdc8331, c9abe307df38040a,
-      5e4b01e347f5db23, b79757da59d49e31, 13352658c52f2051]
+      5e4b01e347f5db23, b79757da59d49e31, 1e4ddf05c52f2051]
 metrics:
   events: {values: [1221], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [124216625140], better: lower, tolerance: 1%, gate: true}

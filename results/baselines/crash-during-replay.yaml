@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: crash-during-replay
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,23 +9,25 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.1748 slot-h, delay: 1.629 min, written: 752 KiB, requests: 36, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.1748 slot-h, delay: 1.629 min, written: 752 KiB, requests: 36, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.1748 slot-h, delay: 1.629 min, written: 752 KiB, requests: 36, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.1748 slot-h, delay: 1.629 min, written: 752 KiB, requests: 36, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 7352583f04b06964df6ff3abb7f2fda0
+passed-as: '1ea3c1a3c694a570e125167a09d4593b'
 scenario-file: '../../scenarios/crash-during-replay.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1181
-    fingerprint: 661bc63ae3cce7b09e013090adf0852f
+    fingerprint: 774ef780f62f75deef68e31d56a59e78
     layers:
       F1: 64d06ea7d91ebe65cf919aff03313437
-      F2: 5942209b4907b1b4ea70afc7bf24fcac
-      F3: ad81bb5cfa2855f91ce6e71305a513f7
+      F2: fa81e14902e365b7708ab34150d987f3
+      F3: bbf87af2f70c981103908fed794c7f00
       F4: afd6ffdea1b2f4f0be5f3e7de7a2441e
-      F5: e09f778fc3fe3871ad6e0ca33fd8391b
+      F5: 86e6d696646143a6f061e31e04c5c8e4
       F6: e40b247dd344ddf0c3228c9b915feeb9
     spacing: 64
     points: [

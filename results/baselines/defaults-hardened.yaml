@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: defaults-hardened
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,20 +9,22 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.1454 slot-h, delay: 0.9245 min, written: 643.2 KiB, requests: 43, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.1454 slot-h, delay: 0.9245 min, written: 643.2 KiB, requests: 43, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.1454 slot-h, delay: 0.9245 min, written: 643.2 KiB, requests: 43, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.1454 slot-h, delay: 0.9245 min, written: 643.2 KiB, requests: 43, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 4fe36050e1058d2cd1af41a13b60d218
+passed-as: '0390145a61c390b8d7027ef77d7c6140'
 scenario-file: '../../scenarios/defaults-hardened.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1156
-    fingerprint: da2e2efaae68673736e9324298684c3a
+    fingerprint: acb73a9ec2fc39cf3f06524272f0b12a
     layers:
       F1: 4a657c1445f10d7a1cb7967b507aa3f5
-      F2: f59afb26ada8139cf757e10930e70ab4
+      F2: 32997a767eccbea6b0d73c7205aaf386
       F3: 090b5e0d421d369418c59623f8f9f7d6
       F4: a80b109842b83569abb5300ae95a2bc5
       F5: 3b2730d436eb0747cc85bc0f2f647bab
@@ -33,7 +35,7 @@ runs:
       712678954cd5939a, b9f21dc84cd5939a, dd213a004cd5939a, af468e054cd5939a,
       cc6f154f79011651, 24dc21ec88cf91fa, 9832b27788cf91fa, e17f675d88cf91fa,
       2c875a05a71be44a, e3940e2c6d186e2c, 9abca269f4ceef78, 2dc78a7b44687181,
-      f19490b6498359f4, 931b0ab200f5bdff]
+      f19490b6498359f4, 823672c100f5bdff]
 metrics:
   events: {values: [1156], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [114507983461], better: lower, tolerance: 1%, gate: true}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: defaults
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,23 +9,25 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.1748 slot-h, delay: 0.9246 min, written: 752 KiB, requests: 33, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.1748 slot-h, delay: 0.9246 min, written: 752 KiB, requests: 33, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.1748 slot-h, delay: 0.9246 min, written: 752 KiB, requests: 33, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.1748 slot-h, delay: 0.9246 min, written: 752 KiB, requests: 33, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 38dd94cc57a16f5e3fabb43f0a4c36e1
+passed-as: 'b9b6b49b146e34783649ca83b38857e9'
 scenario-file: '../../scenarios/defaults.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1163
-    fingerprint: 7307bbde8b496982688c0d93d8073796
+    fingerprint: 5281c607c8d74fb6ea5a139d617551c2
     layers:
       F1: 576df28e64ae0b232a8cfece14cf6283
-      F2: 7a2d2ef00dab14aaa60f7ffc106b7165
-      F3: 6ccc374575b6c9ca2a96fbd8d7e7e69f
+      F2: 6042264581eb28115719f9c50068a055
+      F3: 827997bb9a49b17e46fa0d1744f5bfa7
       F4: 42ce1236889df771048953c528770747
-      F5: 1350efc27674feb9e0184a319767ec8e
+      F5: 7a098b3278d226710839717bcf300304
       F6: bd1fbb1440e1f50b09b521fa8db8ae14
     spacing: 64
     points: [
@@ -33,7 +35,7 @@ runs:
       bb8d0aec1f61b91d, 3af530001f61b91d, 96a0738e1f61b91d, 29079e321f61b91d,
       9ce5ca9c1f61b91d, c4697b79d8d8a908, 428c6271d8d8a908, e3b0bad2d8d8a908,
       0e519872b9913141, 6afacaec252ab59f, 4d8bbcba3bf5406b, 752abf36f679561a,
-      d657ac8978702b9e, 2d34022102e02f62]
+      d657ac8978702b9e, 55f335b302e02f62]
 metrics:
   events: {values: [1163], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [114506733454], better: lower, tolerance: 1%, gate: true}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: ideal-one-stage
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -10,12 +10,14 @@ reasons:
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0 min, written: 0 KiB, requests: 0, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0 min, written: 0 KiB, requests: 0, seeds: 1, model: 18, recoup: '0.14.0'}
   - {why: 'Without a fault, a bound on lost work tests nothing.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0 min, written: 0 KiB, requests: 0, seeds: 1, model: 18, recoup: '0.15.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0 min, written: 0 KiB, requests: 0, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 19b94906e56da0b257e04a54727bbe43
+passed-as: '2fd3c4ba33fc6edb22a570307ab51668'
 scenario-file: '../../scenarios/ideal/one-stage.yaml'
 not-simulated: []
-recoup: '0.15.0'
-model: 18
-source-digest: '6ead6a1381799b48'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: input-format-source
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,29 +9,31 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 100%, lost-work: 0.9434 slot-h, delay: 8.365 min, written: 87.63 KiB, requests: 39, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 100%, lost-work: 0.9434 slot-h, delay: 8.365 min, written: 87.63 KiB, requests: 39, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 100%, lost-work: 0.9434 slot-h, delay: 8.365 min, written: 87.63 KiB, requests: 39, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 100%, lost-work: 0.9434 slot-h, delay: 8.365 min, written: 87.63 KiB, requests: 39, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: b4ed36988f225f80b5401dcb2821edc9
+passed-as: '8494d159440b1daa19770086cafd4a4d'
 scenario-file: '../../scenarios/input-format-source.yaml'
 not-simulated:
   - 'resourcemanager.taskmanager-registration.timeout = 5 min'
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 142
-    fingerprint: 254b7fce04a165f3fdba65cc7fc5e02c
+    fingerprint: 4f69ecf69ed152f5a38a8914a5695302
     layers:
       F1: eb5dd5a49a2b57c285866d64107a7962
-      F2: 9f5066e008f99c4a49168a9dc3df564a
-      F3: 2cb2d733a6a9a226e4ab87c229b21c31
+      F2: dcc30e54b541e2bd983f80497d09672a
+      F3: 9d41a3eae6a1824f26b6bf24b85b91d0
       F4: d268fe19f93f122135b5e1e2f5a47e28
-      F5: 93b14be9b2f334bd442673b8e485c7bc
+      F5: fe699d87529beb2670194eb501cb4079
       F6: 75f6fac2ea3c27e7cbabb6fd4eae948a
     spacing: 16
     points: [
       a8e54edc05b89cc8, 4a09d0e605b89cc8, 467c6848916c2332, e7c5f7b20d581337,
-      bdbedd1c0d581337, e960c16664a8b9c5, e7866bc51b50e751, 6eae36ed8a09b62b]
+      bdbedd1c0d581337, e960c16664a8b9c5, e7866bc51b50e751, 1cfaf8c98a09b62b]
 metrics:
   events: {values: [142], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [1162628252352], better: lower, tolerance: 1%, gate: true}

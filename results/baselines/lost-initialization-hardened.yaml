@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: lost-initialization-hardened
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,28 +9,30 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0.1667 min, written: 3.271 KiB, requests: 24, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0.1667 min, written: 3.271 KiB, requests: 24, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0.1667 min, written: 3.271 KiB, requests: 24, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0.1667 min, written: 3.271 KiB, requests: 24, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: c9c8418a89d7c4f6403207aeeaac9b0f
+passed-as: 'dc17706a0fc1b3ea90104652233e4c3b'
 scenario-file: '../../scenarios/upstream/lost-initialization-hardened.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 91
-    fingerprint: 8d9ec38fd046c423ac505385ed2a404f
+    fingerprint: d771dd5f7a5b3715239f5b946734c8c0
     layers:
       F1: b1d5ea86e7786adddbdd28f70e9f688d
-      F2: 92ea6f0a8814896afb7beff1d0749d7b
+      F2: 4f5e85d7d771082b8c470badd9ed9312
       F3: 9fbd64c268599a00770689136dfc975c
       F4: 7e1d592637deae6d58a34997591609cd
       F5: c28fe89e326a69003328410664bc65d2
       F6: c01f98f9aea48ed1915540dd01cfd426
     spacing: 16
     points: [
-      371e2930b1ced938, 47832538b61b9ec9, 8260928615e73df0, c5aac0248addb750,
-      0caff4cf19726d45]
+      371e2930b1ced938, 47832538b61b9ec9, a05ac98315e73df0, ae7c1f698addb750,
+      67792b8219726d45]
 metrics:
   events: {values: [91], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [45000000000], better: lower, tolerance: 1%, gate: true}

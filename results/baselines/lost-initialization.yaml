@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: lost-initialization
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,28 +9,30 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 100%, lost-work: 0.04167 slot-h, delay: 0.5833 min, written: 36.25 KiB, requests: 17, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 100%, lost-work: 0.04167 slot-h, delay: 0.5833 min, written: 36.25 KiB, requests: 17, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 100%, lost-work: 0.04167 slot-h, delay: 0.5833 min, written: 36.25 KiB, requests: 17, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 100%, lost-work: 0.04167 slot-h, delay: 0.5833 min, written: 36.25 KiB, requests: 17, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 9236242c7bbb97954bf9ae50e47652f2
+passed-as: 'f788e88dcccd85178905e61a2a546e34'
 scenario-file: '../../scenarios/upstream/lost-initialization.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: TIMEOUT
     events: 87
-    fingerprint: f6672d3645b66326a1207e3fd0a7a268
+    fingerprint: d8cedfb6cf7603edaffab4be4d120659
     layers:
       F1: 77295f9399b045086b800484ee743025
-      F2: 92ea6f0a8814896afb7beff1d0749d7b
+      F2: 4f5e85d7d771082b8c470badd9ed9312
       F3: 3554c2c085776270f1af3b8a4b2c9ab9
       F4: c6d2c98cad706bfc9b065b453e2b1c83
       F5: cffbcecec78cde993e4277665b6c7c9e
       F6: 9b6fe951f7ce8955acad671da14a632b
     spacing: 16
     points: [
-      4a77e79c316a984f, e06c959b9eea077b, 8470eb63f732db2f, cc9593bbf4c377f5,
-      8da37d53f4c377f5]
+      4a77e79c316a984f, e06c959b9eea077b, a64ab066f732db2f, a7434cf6f4c377f5,
+      e675a21ef4c377f5]
 metrics:
   events: {values: [87], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [1359000000000], better: lower, tolerance: 1%, gate: true}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: node-loss
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,24 +9,26 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.9996 slot-h, delay: 21.77 min, written: 91.07 KiB, requests: 35, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.9996 slot-h, delay: 21.77 min, written: 91.07 KiB, requests: 35, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.9996 slot-h, delay: 21.77 min, written: 91.07 KiB, requests: 35, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.9996 slot-h, delay: 21.77 min, written: 91.07 KiB, requests: 35, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: d6bb47fc05e99602936331a9660cf541
+passed-as: '30be44b4aef4af979d4e97e9beded6b2'
 scenario-file: '../../scenarios/node-loss.yaml'
 not-simulated:
   - 'resourcemanager.taskmanager-registration.timeout = 5 min'
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 150
-    fingerprint: c298cd581f403bd53d253e2d973bb932
+    fingerprint: 99d98c6a2a68d3669994ed1c5815af00
     layers:
       F1: 5395e818bb88712b6b5c06abffb9b940
       F2: 24dfac7a10c072cf77c95428d3627c1a
-      F3: eadc57009a80f7e6744763bfab1c7d21
+      F3: 34b3b1a1efba7d9f708228159293971d
       F4: a31da18c28d9bca198f486b21bfd55d7
-      F5: 18e728829711e95bd708a901ec81b4bb
+      F5: 6c0f9c20a3a18682398cf8277663c52d
       F6: a6ca41b89b3fe408f3f63b00e05f26bd
     spacing: 16
     points: [

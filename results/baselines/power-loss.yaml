@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: power-loss
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,38 +9,40 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 2.266 slot-h, delay: 8.084 min, written: 3567 KiB, requests: 1061, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 2.266 slot-h, delay: 8.084 min, written: 3567 KiB, requests: 1061, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 2.266 slot-h, delay: 8.084 min, written: 3567 KiB, requests: 1061, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 2.266 slot-h, delay: 8.084 min, written: 3567 KiB, requests: 1061, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: cab3a9bf38798305f0c562c7b8b4e61b
+passed-as: '70dd715438d44c3dc245c502161c6846'
 scenario-file: '../../scenarios/library/power-loss.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
-    events: 4288
-    fingerprint: 162069d3567f57e1b1c62ac8964da711
+    events: 4286
+    fingerprint: e1f91a87a3a23091c0721e3cae247a2d
     layers:
-      F1: 2d78e7f253623ae0cf7c3f8b86b36370
-      F2: cac20775470b220d72248a3dee9649b3
-      F3: 8e8b93b888df03a17ee0a5752b9f7c6c
+      F1: e3174e91977be625f98dd2e19730b737
+      F2: bc3befa7dfb3a3042dcd1d192dfb410f
+      F3: b2bbd38f0df70da2b6192e2ac666ed18
       F4: a845286de1d8359f738ae2b71aa5559c
-      F5: 7bf25a7c0b1ab540f92d62a0659d2757
-      F6: bcd5b5dc3dcc8c8b13e4b43ff1670df2
+      F5: e5fbf1be3cef451fef5297746db08366
+      F6: 6dba4c89c45d392496e59570abc29800
     spacing: 256
     points: [
       e3605d8cef86e59c, 8b6683e53ae2783a, f53508d002d29b36, 3c257d1f4c1c43ee,
-      91f9ff6e672c26b9, 95ae1632c5a5493c, dcee10c42efe90f9, ccc5d67a38baa99d,
-      0c5a9bc3a67844b2, 2d0a440ac55c9767, 16eedd4027cc619d, 347f77323972b885,
-      44dbf420149d738b, 4ba32cd05463e351, 00dff2c41c56d777, b44a443995bde343]
+      91f9ff6e672c26b9, 95ae1632c5a5493c, 87c61cb8ad1034ab, 2ae1f66e5e526377,
+      cb35b21de5c02792, f3ea3370f65ca9d3, 888066189ee400aa, 3878b877bed050ab,
+      165fd526626b2005, b89271757bcc97b5, 6310d3010b688753, 77aa76e39217e7e9]
 metrics:
-  events: {values: [4288], better: neither, tolerance: 1%, gate: false}
+  events: {values: [4286], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [810546720299], better: lower, tolerance: 1%, gate: true}
   faultless-makespan: {values: [325528352551], better: lower, tolerance: 1%, gate: false}
   delay: {values: [485018367748], better: lower, tolerance: 1%, gate: true}
   effective-delay: {values: [485018367748], better: lower, tolerance: 1%, gate: false}
   tasks: {values: [355], better: neither, tolerance: 1%, gate: false}
-  attempts: {values: [875], better: lower, tolerance: 1%, gate: false}
+  attempts: {values: [876], better: lower, tolerance: 1%, gate: false}
   tasks-rerun: {values: [379], better: lower, tolerance: 1%, gate: true}
   tasks-duplicated: {values: [0], better: lower, tolerance: 1%, gate: false}
   splits-missing: {values: [0], better: lower, tolerance: 1%, gate: false}
@@ -51,8 +53,8 @@ metrics:
   useful: {values: [7043899922117], better: neither, tolerance: 1%, gate: false}
   lost-work: {values: [8157228822973], better: lower, tolerance: 1%, gate: true}
   orphaned: {values: [462059344315], better: lower, tolerance: 1%, gate: false}
-  io-event-store-events: {values: [1500], better: neither, tolerance: 1%, gate: false}
-  io-event-store-bytes: {values: [3652266], better: lower, tolerance: 1%, gate: true}
+  io-event-store-events: {values: [1499], better: neither, tolerance: 1%, gate: false}
+  io-event-store-bytes: {values: [3652226], better: lower, tolerance: 1%, gate: true}
   io-event-store-appends: {values: [478], better: lower, tolerance: 1%, gate: false}
   io-event-store-flushes: {values: [478], better: lower, tolerance: 1%, gate: false}
   io-event-store-syncs: {values: [53], better: lower, tolerance: 1%, gate: false}
@@ -77,7 +79,7 @@ metrics:
   heap-needed: {values: [0], better: lower, tolerance: 1%, gate: false}
   heap-peak: {values: [0], better: lower, tolerance: 1%, gate: false}
   partition-report: {values: [0], better: lower, tolerance: 1%, gate: false}
-  shuffle-peak: {values: [357564416], better: lower, tolerance: 1%, gate: false}
+  shuffle-peak: {values: [365953024], better: lower, tolerance: 1%, gate: false}
   lost-work.speculation: {values: [0], better: lower, tolerance: 1%, gate: false}
   lost-work.task-failure: {values: [181047159292], better: lower, tolerance: 1%, gate: false}
   lost-work.worker-failure: {values: [21941023076], better: lower, tolerance: 1%, gate: false}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: q72-defaults
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,33 +9,35 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.465 slot-h, delay: 0.8538 min, written: 5116 KiB, requests: 100, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.465 slot-h, delay: 0.8538 min, written: 5116 KiB, requests: 100, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.465 slot-h, delay: 0.8538 min, written: 5116 KiB, requests: 100, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.465 slot-h, delay: 0.8538 min, written: 5116 KiB, requests: 100, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: d1e7b62870165d884314bf29f70c9388
+passed-as: '4f67fc5353c11a0687bc36de45830818'
 scenario-file: '../../scenarios/tpcds/q72-defaults.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 6950
-    fingerprint: 7610d831dd124ffe7e0a5a060c6a6cb2
+    fingerprint: c79258ac79d36432dfc2e7ce7de1e1df
     layers:
       F1: 8518cc8ec6597c1e977c19ec3d06eb93
-      F2: 43107625fadaf7e696464c3f61329812
-      F3: 426f58f1811d9ec124e998cf0a1dcfc1
+      F2: 692b6b56a26ff5bc27708681137572ff
+      F3: 0bf230a881a1295a022a2e0e6b7eaea6
       F4: e090104486312c4717cc21f04f1e14ec
-      F5: 2f8c217c26e1efa43fddd022a62b3547
+      F5: 7763b26e11c2ead205200c788bbbb5f1
       F6: cb614c73d7eb83a12592c0c7fe530809
     spacing: 256
     points: [
-      8a7ca95c3f5654e0, 6aa38687b93e0597, ef6a38d7b93e0597, 7f8d11dd1afe4e56,
-      b2dcb8f01afe4e56, aa18b55f1afe4e56, 983d1c711afe4e56, f0215fa21afe4e56,
-      4838bf67c808af43, ed412560f58e4992, e26491b3f58e4992, ea56a0a28d282f31,
-      d21e432d7f4f0c3e, 3dd31aff66ef8146, 7b828ac5f6f1442d, 00dc7f75f4ebbc04,
-      79dac3b3fdc5374c, 7f653e6bfdc5374c, 865763cefdc5374c, d8c55ee936530505,
-      3f6708d68a35451d, 410671d84ec5ddb6, e7c3235437316d2b, da4acc3242708480,
-      cef07208fb9f6aa3, 15c9ff2888ca2232, 73f83614cd10111f]
+      66c3b2de3f5654e0, 7ab2cf8d4bedba5f, 6937a9284bedba5f, e3ef9fdaa1ca4d75,
+      94f409d1a1ca4d75, 10488efca1ca4d75, 8dbadf44a1ca4d75, d014e711a1ca4d75,
+      95c0eaf3e9373c53, 09ac76d719b28ca2, d3f7c39219b28ca2, 048da9ede556acd4,
+      021d0da0629ae469, ec07df53bab26d03, 30805570f74037e4, ec95a1d135c66a17,
+      d5086527522a0b69, 745dd0eb522a0b69, 62c84ee3522a0b69, ca7e074f25d499e0,
+      2e892d725942bfa4, ad1574395ef2b893, 3513075a13ff868e, 567d8b4b8786d395,
+      3d855e29b344e6b8, 7b4e4664dd416d2a, 969b1183321295ce]
 metrics:
   events: {values: [6950], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [122468515448], better: lower, tolerance: 1%, gate: true}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: q72-faultless
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -10,33 +10,35 @@ reasons:
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0 min, written: 5116 KiB, requests: 86, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0 min, written: 5116 KiB, requests: 86, seeds: 1, model: 18, recoup: '0.14.0'}
   - {why: 'Without a fault, a bound on lost work tests nothing.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0 min, written: 5116 KiB, requests: 86, seeds: 1, model: 18, recoup: '0.15.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0 min, written: 5116 KiB, requests: 86, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 2c59e1c62989426b450ece1996df70d8
+passed-as: 'cfc6f0e9b0cbf038deff285fe0569c70'
 scenario-file: '../../scenarios/tpcds/q72-faultless.yaml'
 not-simulated: []
-recoup: '0.15.0'
-model: 18
-source-digest: '6ead6a1381799b48'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 6631
-    fingerprint: 115895757eebd72dcac6ad1743c3c86a
+    fingerprint: 64b7e7b407532d9ada0c268e6fc2cc7d
     layers:
       F1: ef0d3ec987c33029602be168ff533f0e
-      F2: b979aaa712ea89d29ebf97663c4f821f
-      F3: e9827b55309c134efe963b0a261d5e4f
+      F2: a2f208d32035b38219b6baefd046ecb3
+      F3: 9c0628319ab77d7f5c5acea69d522cc9
       F4: 07329b33a214bd082e02af8a723915ba
-      F5: 2febc94a8d40f24a53655f7e1fa859b4
+      F5: c1748385692fd63ae868f452eca7e112
       F6: 7b6a69d1235580c91d01214254a9a1a4
     spacing: 256
     points: [
-      ac9691b23f5654e0, 69b8ad42b93e0597, 83645fb6b93e0597, 86d02f5d1afe4e56,
-      e65f92e71afe4e56, 91171e651afe4e56, 5735e7bc1afe4e56, 73968d2e1afe4e56,
-      2f49e741c808af43, 10e37016f58e4992, 6895349df58e4992, 64ca1da18d282f31,
-      cbd53d757f4f0c3e, 6d9b709f66ef8146, 382350edf6f1442d, d067cfe7f4ebbc04,
-      f9efb1eefdc5374c, b860c87ffdc5374c, 78e220adfdc5374c, 7878957036530505,
-      1d6bdf318a35451d, ed04a38a8997d068, 9e64e99a83d503d5, 6c445ff37ee5d888,
-      38e9a472e5f353ee]
+      40298a303f5654e0, 79a9e4484bedba5f, 0539ce494bedba5f, 1ab2a15aa1ca4d75,
+      c07723c6a1ca4d75, 2b4725c6a1ca4d75, 42b22489a1ca4d75, 53a3359da1ca4d75,
+      f2b1b2d5e9373c53, f40e23a119b28ca2, 590666bc19b28ca2, 8a1114eee556acd4,
+      1bd673f8629ae469, bc4fb533bab26d03, 73218f58f74037e4, 3c2e114335c66a17,
+      553d177a522a0b69, b35826ff522a0b69, 9c7d0d80522a0b69, 6ac3ccd625d499e0,
+      0c85fa955942bfa4, 3a5305692d6e84cd, e7ec0337501bd981, 21c6dd1ec8319424,
+      a8b72e4f4499fa03]
 metrics:
   events: {values: [6631], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [71237644595], better: lower, tolerance: 1%, gate: true}

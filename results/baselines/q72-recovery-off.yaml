@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: q72-recovery-off
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,32 +9,34 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 1.204 slot-h, delay: 1.249 min, written: 0 KiB, requests: 0, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 1.204 slot-h, delay: 1.249 min, written: 0 KiB, requests: 0, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 1.204 slot-h, delay: 1.249 min, written: 0 KiB, requests: 0, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 1.204 slot-h, delay: 1.249 min, written: 0 KiB, requests: 0, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 3e4586e97c13af6113fe670dcf3cf5e7
+passed-as: '031e07ff505489a48e9ac2358d0f7ac1'
 scenario-file: '../../scenarios/tpcds/q72-recovery-off.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 11991
-    fingerprint: 0705f49a0b459523f2d2250d9519da88
+    fingerprint: 042e47acb9b906bedc9e39d5208d2519
     layers:
       F1: d86a85e1abcdcc29bccf42e1c3f11b5d
-      F2: 1dbc3ac25d277a1fece69d640be9abf7
+      F2: 64f2daaec14e2b79c1b6637d22a19821
       F3: 99aa06d3014798d86001c324468d497f
       F4: f3db6d2c3ee3c35e216616ee58cf9ea9
       F5: 2c0a8a99dc147d5445c3b49d035665b2
       F6: 920d7f9644129fb4e54be368dad66ebe
     spacing: 512
     points: [
-      70f4160ba4faafd0, 2b0c0b8ba4faafd0, d0c20f24a4faafd0, e8f29874a4faafd0,
-      fc9d2631a4faafd0, af05d079a4faafd0, 329fe6b5a4faafd0, 73296154a4faafd0,
-      956f9f19a4faafd0, 0804bc2ca4faafd0, f2420d4cc408047a, 86e7b445c408047a,
-      493903c8c408047a, 0683776ec408047a, 33c3d507c408047a, 5c5d2d4bc408047a,
-      66f8bc71c408047a, ebd21a90c408047a, a62e6bd6c408047a, db388ecdc408047a,
-      d0228d56c408047a, 228ae1dac408047a, 0f5a4e37c408047a]
+      707af66ea4faafd0, 69cb78a2a4faafd0, c680b2c6a4faafd0, 37e5ac06a4faafd0,
+      cf6cac25a4faafd0, 434a4145a4faafd0, 4f199cf8a4faafd0, 273581fea4faafd0,
+      b60d842ea4faafd0, d64bf185a4faafd0, 6b196c29c408047a, 615377d5c408047a,
+      958bb6d2c408047a, 75e9a153c408047a, d7940a31c408047a, 68ac5818c408047a,
+      da66b08ac408047a, 303deea5c408047a, 5e145d30c408047a, dcc1430fc408047a,
+      0af8917bc408047a, 7d32a268c408047a, ac3a30a5c408047a]
 metrics:
   events: {values: [11991], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [146187181520], better: lower, tolerance: 1%, gate: true}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: q72-tuned
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,33 +9,35 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.465 slot-h, delay: 0.3907 min, written: 5327 KiB, requests: 100, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.465 slot-h, delay: 0.3907 min, written: 5327 KiB, requests: 100, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.465 slot-h, delay: 0.3907 min, written: 5327 KiB, requests: 100, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.465 slot-h, delay: 0.3907 min, written: 5327 KiB, requests: 100, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 1268fdcb67fd2917c7cc47f1637ff15b
+passed-as: '3e304b6ac0d958617086f39cab03a02b'
 scenario-file: '../../scenarios/tpcds/q72-tuned.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 6960
-    fingerprint: 65675db2e8e9fda370ed9e5205756902
+    fingerprint: 8e5436e9c5384413ce8497b8d029f049
     layers:
       F1: 0d11fa7c42fb2acb56c5bb54506c73dc
-      F2: 4fc3ff9a00d385a45fabc10d4d148064
-      F3: e1c1d63298c839d71331c2e6841e983f
+      F2: 72334de366e2cdd44ba32f2d48a9cee5
+      F3: 98da901d709f61b7cf86f3241851883d
       F4: fe71b8d41f0d42f700dcd511ee7bfd60
-      F5: 87d11a8f13dc5253304fb84d1ecf9bb8
+      F5: abd85355b7b8fbc19a11694f6f74d910
       F6: f4f7329d7be5aecf8f485a50d0853c02
     spacing: 256
     points: [
-      8a7ca95c3f5654e0, 6aa38687b93e0597, ef6a38d7b93e0597, 9213792e1afe4e56,
-      ccd3d5dd1afe4e56, a17383191afe4e56, 970898dd1afe4e56, 580087101afe4e56,
-      77b21667680bcf74, baf5e5cc1181a7dd, fa1d6e821181a7dd, 570b24ddd8fbe047,
-      da93f0ae818ef5fd, e5093b676850c8ea, b4e20df8d11b4979, b9357998cc37992b,
-      a83f9bf31345e68d, aac5d2f81345e68d, b2dd0d3d1345e68d, 6a05ad05575a6c27,
-      0f6323059a0c1afd, a1cc29a493e83182, a3dd7e2a3b74fb80, 4c8d584b00ab44cb,
-      18936370073d02e7, 2db89df91ad8afb2, 702a00c22ef1e54e]
+      66c3b2de3f5654e0, 7ab2cf8d4bedba5f, 6937a9284bedba5f, 2541ae51a1ca4d75,
+      a77d1e76a1ca4d75, 78c65b63a1ca4d75, ce04c8b5a1ca4d75, 063f69eca1ca4d75,
+      aa4a43f34e921399, 7bb6321a3c7da1c9, 06a3bc4c3c7da1c9, c87b8ba28ba92b6c,
+      21479056c8118964, 761af3d2dba7663e, 4d9510d192bf37c1, 21dbb37ac49608b8,
+      e41834a030a2e9c7, a9d3578030a2e9c7, 13eda9f830a2e9c7, 8fce82988129ef85,
+      16671a8f55a497a2, da1ee55e8ff7efe7, 1d07035efee19a65, 35f445ea1d366c9e,
+      15267d9149a9f457, f7418ba3629519ff, 5685764841341704]
 metrics:
   events: {values: [6960], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [94682151441], better: lower, tolerance: 1%, gate: true}

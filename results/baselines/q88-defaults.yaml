@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: q88-defaults
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,20 +9,22 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.02286 slot-h, delay: 0.7493 min, written: 12450 KiB, requests: 112, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.02286 slot-h, delay: 0.7493 min, written: 12450 KiB, requests: 112, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.02286 slot-h, delay: 0.7493 min, written: 12450 KiB, requests: 112, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.02286 slot-h, delay: 0.7493 min, written: 12450 KiB, requests: 112, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 3ae8fd4cb4cf5c12e2f4a1c013e8dc1f
+passed-as: '28f1046de7efc9a86b349a087b99cef3'
 scenario-file: '../../scenarios/tpcds/q88-defaults.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 17715
-    fingerprint: 39ae9dcc48d32e9e653effb22b527d17
+    fingerprint: 215ee0867e5b2d5fc6f2475cf4a9a9bc
     layers:
       F1: 4f2579fa92f304641045abad6635fed9
-      F2: 0612f889a7449a92bd45cb83abec1d63
+      F2: 48850b54f260934c660c83d59ab1e1f3
       F3: 705e05e9b8a07b65c21a24e81dd23ab4
       F4: 67f99f9007b212a28f26812ce3fcd2da
       F5: 2078a52f958f16374d24d000bc715449

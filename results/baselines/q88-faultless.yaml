@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: q88-faultless
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -10,23 +10,25 @@ reasons:
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0 min, written: 12360 KiB, requests: 99, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0 min, written: 12360 KiB, requests: 99, seeds: 1, model: 18, recoup: '0.14.0'}
   - {why: 'Without a fault, a bound on lost work tests nothing.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0 min, written: 12360 KiB, requests: 99, seeds: 1, model: 18, recoup: '0.15.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0 slot-h, delay: 0 min, written: 12360 KiB, requests: 99, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 052b634621d462a1c12a9fc455d743f4
+passed-as: '73c90084fe63caf2faab8c859d28ae60'
 scenario-file: '../../scenarios/tpcds/q88-faultless.yaml'
 not-simulated: []
-recoup: '0.15.0'
-model: 18
-source-digest: '6ead6a1381799b48'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 17545
-    fingerprint: f5cb3900e18187db7cd03a18d7059682
+    fingerprint: 3cf8b7988bbd7f6326ddcbc5711af356
     layers:
       F1: b301562917a3d42df7d26aae5c59e4c7
-      F2: 64007f363e8c54b0e20225b7c620aacd
-      F3: 6a1c6174881d4c8a93d6f7d1ed5c7e25
+      F2: 4bb7703273a29a68655ea63c74b9af1c
+      F3: f3bb70d3256639f2a89b7dfb9b380a85
       F4: ef7ba5b88b69ed701790db5c7f374106
-      F5: eae2964121b50789b27f7f141b368e3b
+      F5: 86a2da59586195b390bcee72aa093edb
       F6: 60e4bf3de898f4c3fd0113494b7a784b
     spacing: 1024
     points: [

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: q88-recovery-off
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,20 +9,22 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.5306 slot-h, delay: 2.7 min, written: 0 KiB, requests: 0, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.5306 slot-h, delay: 2.7 min, written: 0 KiB, requests: 0, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.5306 slot-h, delay: 2.7 min, written: 0 KiB, requests: 0, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.5306 slot-h, delay: 2.7 min, written: 0 KiB, requests: 0, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: d3d0904d57a085eb2ec48b76dbf30705
+passed-as: 'c440b197b719a47ca94d5b90b8b3ea88'
 scenario-file: '../../scenarios/tpcds/q88-recovery-off.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 24003
-    fingerprint: 381dafdf4d0e07ed7941f5d41ddfd072
+    fingerprint: d0c536e9bbc68661de91d82fcd7f1ba0
     layers:
       F1: b82d9573fbcafd843909d4cfb9248cdb
-      F2: 1f9a11cd18ae908532b134f035724b86
+      F2: 8eb60721739368141b73b1d36eee7a83
       F3: 99aa06d3014798d86001c324468d497f
       F4: eebbc68df5e323c27f98ee8950da71e8
       F5: 2c0a8a99dc147d5445c3b49d035665b2

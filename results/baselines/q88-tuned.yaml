@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: q88-tuned
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,20 +9,22 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.02286 slot-h, delay: 0.2862 min, written: 13060 KiB, requests: 111, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.02286 slot-h, delay: 0.2862 min, written: 13060 KiB, requests: 111, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.02286 slot-h, delay: 0.2862 min, written: 13060 KiB, requests: 111, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.02286 slot-h, delay: 0.2862 min, written: 13060 KiB, requests: 111, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 9616eda4fbffc84741f24eb563497bb0
+passed-as: '11e3cf23588acb6157bf56d00a45b411'
 scenario-file: '../../scenarios/tpcds/q88-tuned.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 17727
-    fingerprint: 7dc61e2b01cec577f64cb653bec4881c
+    fingerprint: 0aeedd56b78d40eac4895b2494a943d9
     layers:
       F1: 901e5d74224ca69ef29c9fd20d00dbbb
-      F2: 7212d2c412c631f861896b3c8a2bd275
+      F2: 79fef0ce9cf1934e64fd4a3b36800a2c
       F3: b3473dd227aec48c4259ade0f49cc91d
       F4: 5e1713814e350446225113013726bbe3
       F5: 493005b08bac7822c7ab58a151afc63a

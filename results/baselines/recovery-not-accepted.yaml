@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: recovery-not-accepted
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,20 +9,22 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 6.441 min, written: 160.5 KiB, requests: 147, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 6.441 min, written: 160.5 KiB, requests: 147, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 6.441 min, written: 160.5 KiB, requests: 147, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 6.441 min, written: 160.5 KiB, requests: 147, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 4459a07193cddb5f70d2c050c3ec5cdd
+passed-as: 'f1a25619fe8e64a6e4893c7194cbe794'
 scenario-file: '../../scenarios/recovery-not-accepted.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 2199
-    fingerprint: ffb22da8d3c82ca436849d042d358516
+    fingerprint: 358f37d3e368c052db8681599cba84ff
     layers:
       F1: ff63ffd716a8ec889f3871677c5d0df0
-      F2: 83d58190aba44674fdbe56a397cf821e
+      F2: 1134fb080a559fa27d6556d8e7c855ac
       F3: e8c4ada6c64ff900b55553819e51e1c1
       F4: ffc7e31cd33062204ac6580f410050a4
       F5: c11b9db23658510b92c839b176103e7f
@@ -33,7 +35,7 @@ runs:
       24dc21ec88cf91fa, e17f675d88cf91fa, 3b8e32c7badf1daf, af61db91e6868f35,
       7202866f062da784, bcd6aed82cf30d49, 107dd5432cf30d49, d43f22d82cf30d49,
       cb2476132cf30d49, ce91758b2cf30d49, ac91ec182cf30d49, 8bdb2e2e2cf30d49,
-      33e9f23b2cf30d49]
+      2e1097212cf30d49]
 metrics:
   events: {values: [2199], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [445520842925], better: lower, tolerance: 1%, gate: true}

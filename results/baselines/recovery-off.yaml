@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: recovery-off
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,20 +9,22 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.3043 slot-h, delay: 1.148 min, written: 0 KiB, requests: 0, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.3043 slot-h, delay: 1.148 min, written: 0 KiB, requests: 0, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.3043 slot-h, delay: 1.148 min, written: 0 KiB, requests: 0, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.3043 slot-h, delay: 1.148 min, written: 0 KiB, requests: 0, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: f5339c9da1ae40965dfe488a2039b3fa
+passed-as: '287f69f25258a833eb6d53467a28fea3'
 scenario-file: '../../scenarios/recovery-off.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1873
-    fingerprint: 338ded326acbf14d02214589de65df50
+    fingerprint: 51b271489d4a6122cc7342fbf3517223
     layers:
       F1: a6fb97c7611b94b3f85eb2d8743fc01b
-      F2: 9b7b69116d20febac5bb5740f9cb966a
+      F2: eb63f118703a8babab5346c0918ae681
       F3: 99aa06d3014798d86001c324468d497f
       F4: 197446ebe81e80a7e47baa9ebb4c3f6d
       F5: 2c0a8a99dc147d5445c3b49d035665b2
@@ -36,7 +38,7 @@ runs:
       e47cc1ae14747cde, 61fdd00d14747cde, 15585abc14747cde, 90a7df8f14747cde,
       d51f1fe214747cde, cecf102514747cde, 6ac82bd214747cde, c938b3bf14747cde,
       fa1206f014747cde, 990d632214747cde, 51ac8ef914747cde, 2981933a14747cde,
-      d4038a6814747cde]
+      168e21b514747cde]
 metrics:
   events: {values: [1873], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [127879009489], better: lower, tolerance: 1%, gate: true}

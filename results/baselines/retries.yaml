@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: retries
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,12 +9,14 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.3348 slot-h, delay: 1.228 min, written: 382.5 KiB, requests: 115, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.3348 slot-h, delay: 1.228 min, written: 382.5 KiB, requests: 115, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.3348 slot-h, delay: 1.228 min, written: 382.5 KiB, requests: 115, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.3348 slot-h, delay: 1.228 min, written: 382.5 KiB, requests: 115, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 8c249896aef19c2b5b19a252afd17093
+passed-as: '7138185c07003a36f46d8aea66f0aafc'
 scenario-file: '../../scenarios/library/retries.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED

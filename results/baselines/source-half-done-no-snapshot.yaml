@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: source-half-done-no-snapshot
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,12 +9,14 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.2063 slot-h, delay: 0.9735 min, written: 508.7 KiB, requests: 63, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.2063 slot-h, delay: 0.9735 min, written: 508.7 KiB, requests: 63, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.2063 slot-h, delay: 0.9735 min, written: 508.7 KiB, requests: 63, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.2063 slot-h, delay: 0.9735 min, written: 508.7 KiB, requests: 63, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 9ede0600c53c9d8b14a404d6b03339f3
+passed-as: 'c90dc9a86c66a2b909057abc34d70d09'
 scenario-file: '../../scenarios/source-half-done-no-snapshot.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED

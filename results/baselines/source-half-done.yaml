@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: source-half-done
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,23 +9,25 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.1305 slot-h, delay: 0.8557 min, written: 13210 KiB, requests: 40, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.1305 slot-h, delay: 0.8557 min, written: 13210 KiB, requests: 40, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.1305 slot-h, delay: 0.8557 min, written: 13210 KiB, requests: 40, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.1305 slot-h, delay: 0.8557 min, written: 13210 KiB, requests: 40, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: b55a9e25ee4c82689d70c1985331259d
+passed-as: '3ce110772bca056ec971ade2f72f220e'
 scenario-file: '../../scenarios/source-half-done.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1488
-    fingerprint: e8ba27f98a170e52db57e3fdd618bd91
+    fingerprint: e5318bc40690fca5f98313a25fb52a25
     layers:
       F1: 17a1153c95ba0b94d5d5aae82bffecc1
-      F2: 69596c58fa79d76bc47de38a477eff06
-      F3: ea18f5f9b56b9a6e67cf1bdac8b78a2e
+      F2: 5439deef2df593332d4afc1b0c07eb60
+      F3: f29d7072cd4b108374636fe056d340ee
       F4: 6b2a17685509d22b1f278ccb022933fb
-      F5: 2777bcbd8d5f70c4dd952a3dc3c9ca35
+      F5: 1ba4bd2109e0b831407643a7eaeecdc3
       F6: f61a7c6cd1b1625fa6732a4e96d08d14
     spacing: 64
     points: [
@@ -34,7 +36,7 @@ runs:
       6654189449bcb0b9, 4760f9c849bcb0b9, ee8d907e49bcb0b9, 89b41b2249bcb0b9,
       56d04d870ab0b188, 54dd4ea71495034b, 46a608d0884d4a11, 3bacf0b43189ef23,
       983d6f3be7604bb4, 8facea13c8ee9c53, 6d61af53877b9297, f5df354ba9667abd,
-      4738f0dcb04bf76e, 6d57db39101ac65f, bd1c9a61e3d12858]
+      4738f0dcb04bf76e, 6d57db39101ac65f, a5339571e3d12858]
 metrics:
   events: {values: [1488], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [110373192060], better: lower, tolerance: 1%, gate: true}

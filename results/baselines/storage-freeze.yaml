@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: storage-freeze
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,23 +9,25 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.1966 slot-h, delay: 2.021 min, written: 729.8 KiB, requests: 29, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.1966 slot-h, delay: 2.021 min, written: 729.8 KiB, requests: 29, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.1966 slot-h, delay: 2.021 min, written: 729.8 KiB, requests: 29, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.1966 slot-h, delay: 2.021 min, written: 729.8 KiB, requests: 29, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 1a12e5d04140fe180a3ee62661ee575c
+passed-as: 'a670d0564f63e31be023950270317a2e'
 scenario-file: '../../scenarios/storage-freeze.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1178
-    fingerprint: d0d7a8f5a0d24ac6e83386f77c9b3ace
+    fingerprint: 6e1c4200f05070e586660071dfe479bd
     layers:
       F1: 5fd16ecef7ba19a1c2b89b00ed7aa479
-      F2: 672d58eb363523a3f02beabbdf0dbe6a
-      F3: 014c614a3fc50f69e7516c59d37932b2
+      F2: 0b0baa48a472988a32740fa0766ccc28
+      F3: 354401da1200456318c6f475a7eaf03f
       F4: b2db0693dd0cedf62682ce3d5dcd0a9f
-      F5: 0605019d1e3dff22d135a3b1085b7aba
+      F5: abdc1d8a28015bb3d48342733f99a0ca
       F6: 54f64e0acc7338b24335e049d3f7ef7a
     spacing: 64
     points: [
@@ -33,7 +35,7 @@ runs:
       bb8d0aec1f61b91d, 3af530001f61b91d, 96a0738e1f61b91d, 29079e321f61b91d,
       9ce5ca9c1f61b91d, c4697b79d8d8a908, 428c6271d8d8a908, e3b0bad2d8d8a908,
       837f6d68923cdb25, d4ef961a923cdb25, e652aaa2f2ca13fe, f906bb92f2ca13fe,
-      03350ae512ef5fb2, 32e202917ea2937c]
+      03350ae512ef5fb2, 2ba05ef47ea2937c]
 metrics:
   events: {values: [1178], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [180274502568], better: lower, tolerance: 1%, gate: true}

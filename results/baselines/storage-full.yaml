@@ -10,24 +10,25 @@ reasons:
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 51, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 51, seeds: 1, model: 18, recoup: '0.14.0'}
   - {why: 'Model 20: restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 50, seeds: 1, model: 20, recoup: '0.16.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.475 slot-h, delay: 1.424 min, written: 729.8 KiB, requests: 50, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: eaa0853b75558f605eb5cff20b7e063d
 passed-as: '88d35c47d7009bdaafb2089a10086295'
 scenario-file: '../../scenarios/storage-full.yaml'
 not-simulated: []
 recoup: '0.16.0'
 model: 20
-source-digest: 'fa7b9df453e1124f'
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1966
-    fingerprint: c5c0faa445176001c4c5d727e6e08bd2
+    fingerprint: d5cb15301fd4464dbbc94643d28728b6
     layers:
       F1: 101335e7a10db01d35bb6cc18efe058a
-      F2: 422d31f68b4a13f3f9a5f4e24f9d40d6
-      F3: 3d1b7f485deed8eac2b039776f318e10
+      F2: 0090157f0e12d1eeca32e6873033557a
+      F3: 43e16d79d959baf7eb380f741ac0ca76
       F4: da3c4a5db40b7fe2329274db50063618
-      F5: 86333c742cb6409f5b1e76900c795dbc
+      F5: 06dc7cb50bcde0275b29d5f28cb235dc
       F6: 54ed26184d4dc936bb2657d5330b8b55
     spacing: 64
     points: [

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: storage-hdfs
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,23 +9,25 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.1264 slot-h, delay: 1.022 min, written: 758.9 KiB, requests: 34, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.1264 slot-h, delay: 1.022 min, written: 758.9 KiB, requests: 34, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.1264 slot-h, delay: 1.022 min, written: 758.9 KiB, requests: 34, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.1264 slot-h, delay: 1.022 min, written: 758.9 KiB, requests: 34, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 2e0ea176cc3dd47fc1c73447a51c0a3b
+passed-as: '2588f46e4c7afbce71aa84bd9042ef02'
 scenario-file: '../../scenarios/storage-hdfs.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1141
-    fingerprint: 62d917c29081e701b4a44fd0d2901b8f
+    fingerprint: cad14addfe17e29d5ac977e30df10e2b
     layers:
       F1: 45f86c9eee68d453046464d8a6581643
-      F2: cae2ef3a987f844ec51f06ba83de7817
-      F3: 0bffe3bb0de50b3b56579761d5f3d5d2
+      F2: 5d5dff818e4a0627e0b21dad06354683
+      F3: d8470cadfd7847d3eae7a17e105c9d8f
       F4: f8a96c2d0bb96c8a2277ef7009fdc52f
-      F5: 21d2e9aeb4295763129a0363cd67565a
+      F5: 7f98c97a74df6c96d7a7f3420959586e
       F6: a9ac0dfca6af86ea53fc140ca80f0573
     spacing: 64
     points: [

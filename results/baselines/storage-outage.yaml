@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: storage-outage
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,23 +9,25 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.02583 slot-h, delay: 2.286 min, written: 729.8 KiB, requests: 29, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.02583 slot-h, delay: 2.286 min, written: 729.8 KiB, requests: 29, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.02583 slot-h, delay: 2.286 min, written: 729.8 KiB, requests: 29, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.02583 slot-h, delay: 2.286 min, written: 729.8 KiB, requests: 29, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: b001a5b88547b8d0f2315df250fca4c0
+passed-as: 'd3d7f33e77abe18a1bf4f1c7c331a252'
 scenario-file: '../../scenarios/storage-outage.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1177
-    fingerprint: 2ad61f390bf19290a2268d5da80da69f
+    fingerprint: 2e058688f7ac03028c1a8be046a86bc8
     layers:
       F1: 4b7f8f119b3821c2a6fc6f17205e13e3
-      F2: 8e6827ad476be293f75edabc1d3352c9
-      F3: e599706e13d3ad09640c51adb4e7a4da
+      F2: 247ca5b63379e4ef7e8fee2e4437e9da
+      F3: 0f0bbe9b11ddae2a5c1484b7ebd4fd31
       F4: f9e1974059b96397ad65699bead5cef2
-      F5: 9ef0cd2f91be6eac11ab4e20a7864e09
+      F5: 794c6e7a63f99122641f4f44cfe24b76
       F6: 3d9731313ce0763d8f9967f92b77f8d6
     spacing: 64
     points: [
@@ -33,7 +35,7 @@ runs:
       3d8ed88a1f61b91d, ef8c0b691f61b91d, 1f7d723b1f61b91d, 745059781f61b91d,
       07b18e7c1f61b91d, bb43bc0fd8d8a908, 962415cad8d8a908, 9f22a481d8d8a908,
       1f168df7b9913141, e2692b5430c761e3, 30cf0d7e05c75a44, f36c54bc05c75a44,
-      bab854ec456685b6, 91cd8455adc1bb1f]
+      bab854ec456685b6, 47f76f48adc1bb1f]
 metrics:
   events: {values: [1177], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [196218933115], better: lower, tolerance: 1%, gate: true}

@@ -10,21 +10,22 @@ reasons:
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.1966 slot-h, delay: 0.9786 min, written: 13080 KiB, requests: 31, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.1966 slot-h, delay: 0.9786 min, written: 13080 KiB, requests: 31, seeds: 1, model: 18, recoup: '0.14.0'}
   - {why: 'Model 20: restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.1966 slot-h, delay: 0.9786 min, written: 13080 KiB, requests: 30, seeds: 1, model: 20, recoup: '0.16.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.1966 slot-h, delay: 0.9786 min, written: 13080 KiB, requests: 30, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: b41b6f719d5a0c65f471246a6f52bb2f
 passed-as: '651c730bdb5813c6f71164add28f90ef'
 scenario-file: '../../scenarios/storage-quota.yaml'
 not-simulated: []
 recoup: '0.16.0'
 model: 20
-source-digest: 'fa7b9df453e1124f'
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1387
-    fingerprint: da1e662d0cf86ba908a15b3d810117c6
+    fingerprint: 6af551f8a69d9fe09261bb82b63f62fd
     layers:
       F1: 96fe888da44ec4c62a8880e4e15b52f5
-      F2: f75a2a3c92e1731ce3edd4c7af3f820f
+      F2: 4f7cae8dc35348d769ee826c90d1a8ed
       F3: 055e515a563ff2c1a0838b6448e70d4d
       F4: 002aea881647dc439e3df1b15ad22e5b
       F5: c5a66adeca5a8dcf6edddf59a4a3fde3

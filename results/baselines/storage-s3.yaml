@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: storage-s3
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,23 +9,25 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.2074 slot-h, delay: 1.024 min, written: 816.1 KiB, requests: 36, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.2074 slot-h, delay: 1.024 min, written: 816.1 KiB, requests: 36, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.2074 slot-h, delay: 1.024 min, written: 816.1 KiB, requests: 36, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.2074 slot-h, delay: 1.024 min, written: 816.1 KiB, requests: 36, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: cb569df96a5dca59ebc31c4b531d27ab
+passed-as: '154acb1865d06c39494617078850c12f'
 scenario-file: '../../scenarios/storage-s3.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1207
-    fingerprint: 6d91a97d8e3cb644b33d222edbc586c6
+    fingerprint: 8cc0284c08e341acedbec770cd4dc054
     layers:
       F1: a1bbb45e139a1d5e6f56034eb9c5cfc0
-      F2: 565b95c021a67819d4ab303be4e1365b
-      F3: 050f90ac0d99a4fafc4c5714dd02556d
+      F2: 7caa603e73d894aa880de5ac9b64f737
+      F3: 4cfe28bda93bc33b80862bc8c57d107b
       F4: db3d43ba2f95e1045f741cbd0f854fe0
-      F5: 79a4913051297a47764924a5f5e4ce2b
+      F5: 61eb1da03e9d0532ad95dbbee34612ee
       F6: fadc2b798f08789e07597207090484f1
     spacing: 64
     points: [

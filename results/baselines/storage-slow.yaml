@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: storage-slow
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,20 +9,22 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.2118 slot-h, delay: 1.497 min, written: 790 KiB, requests: 33, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.2118 slot-h, delay: 1.497 min, written: 790 KiB, requests: 33, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.2118 slot-h, delay: 1.497 min, written: 790 KiB, requests: 33, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.2118 slot-h, delay: 1.497 min, written: 790 KiB, requests: 33, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 5d93af511d2d2c6925995bd6ce4589c0
+passed-as: 'd47dfce33a1dd6c31706ed323e3124a6'
 scenario-file: '../../scenarios/storage-slow.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1188
-    fingerprint: 954aaac7809c7afbe574a2d7de1aef46
+    fingerprint: 7a0efa3b8fb30784c499cc072a72c284
     layers:
       F1: 214b8fc126e379f2235b775c4e09606f
-      F2: 8abff6bb0fba2b86802356dd303b04f1
+      F2: 85f28acb2bca9ca3293f799fb124f5a4
       F3: 1001d1bb393c213cc1d2b1e72597e008
       F4: 976233f290b0d88211307d98130d5700
       F5: d062a409f828610dc7463c6125574aa2

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: trim-in-long-stage
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,12 +9,14 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 1.302 slot-h, delay: 2.663 min, written: 7682 KiB, requests: 677, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 1.302 slot-h, delay: 2.663 min, written: 7682 KiB, requests: 677, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 1.302 slot-h, delay: 2.663 min, written: 7682 KiB, requests: 677, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 1.302 slot-h, delay: 2.663 min, written: 7682 KiB, requests: 677, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 931270dc2e436be01e73062c5abf08b9
+passed-as: '86cedc89f391d69861064ff9e6ae25cd'
 scenario-file: '../../scenarios/trim-in-long-stage.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED

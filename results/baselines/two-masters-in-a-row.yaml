@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: two-masters-in-a-row
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,20 +9,22 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.2057 slot-h, delay: 1.981 min, written: 643.5 KiB, requests: 54, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.2057 slot-h, delay: 1.981 min, written: 643.5 KiB, requests: 54, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.2057 slot-h, delay: 1.981 min, written: 643.5 KiB, requests: 54, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.2057 slot-h, delay: 1.981 min, written: 643.5 KiB, requests: 54, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 0f3834070cad66e368fef90c033d7d05
+passed-as: '38ffb9624cabc879a501cec5b9e5b3f8'
 scenario-file: '../../scenarios/two-masters-in-a-row.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1240
-    fingerprint: f540514b4962a494704b03c8c4b9240f
+    fingerprint: ea7c2a704af5576bf146c7d0cf1a2377
     layers:
       F1: 8728d615fbaa1712305ec3f2d471dc30
-      F2: ee3333a66838b071743c6d188ccad942
+      F2: f2d970a434d79c66e766eebbca38f0ba
       F3: bedd23c13f9aea9d9b9c4252dd262934
       F4: b22fbc42fb39da2275358137e65c98eb
       F5: ed01afccdc7cc1920f2287283ac2589f
@@ -33,7 +35,7 @@ runs:
       712678954cd5939a, b9f21dc84cd5939a, dd213a004cd5939a, af468e054cd5939a,
       cc6f154f79011651, 24dc21ec88cf91fa, 9832b27788cf91fa, e17f675d88cf91fa,
       2c875a05a71be44a, e3940e2c6d186e2c, 986cdbfba8def6d7, 6e8cd6b5a8def6d7,
-      73c5c7d1b650e48a, a6162a9cacd68e5d, d4c809144d875b70]
+      73c5c7d1b650e48a, a6162a9cacd68e5d, 03315c7e4d875b70]
 metrics:
   events: {values: [1240], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [177891628404], better: lower, tolerance: 1%, gate: true}

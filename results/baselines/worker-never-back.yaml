@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: worker-never-back
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,23 +9,25 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.2024 slot-h, delay: 1.826 min, written: 1104 KiB, requests: 42, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.2024 slot-h, delay: 1.826 min, written: 1104 KiB, requests: 42, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.2024 slot-h, delay: 1.826 min, written: 1104 KiB, requests: 42, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.2024 slot-h, delay: 1.826 min, written: 1104 KiB, requests: 42, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 454c3bec161e99f9321eef48f8ba266c
+passed-as: 'f7e5084281f3c2f2fe0046bf4bd2b7d4'
 scenario-file: '../../scenarios/worker-never-back.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1309
-    fingerprint: 4f00362ce2072859d9866ebacedb95a7
+    fingerprint: dd37165d056716f55a0c8a96db9e9a36
     layers:
       F1: 8d97cacdb052cb8c328bc8d7d84c7642
-      F2: 6cf79ac3ed40e0e3be2a3b82cc7b3356
-      F3: 01bb970d310ddba298979d779b5c88ac
+      F2: 6159bd78159b5d473bf86e89550e1607
+      F3: 54a36a281140a912098497ff9359730c
       F4: 026a4382c0ecc91621983c73d06b4c14
-      F5: 7e7cf53f9616b042e86446fef586acf8
+      F5: 09b20e13e29f521d4c7a51d404e89560
       F6: e22b6c1bf3e5a79d0f24a93fc0fc1cc1
     spacing: 64
     points: [

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: worker-too-late-adopted
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,23 +9,25 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.2147 slot-h, delay: 1.591 min, written: 1223 KiB, requests: 64, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.2147 slot-h, delay: 1.591 min, written: 1223 KiB, requests: 64, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.2147 slot-h, delay: 1.591 min, written: 1223 KiB, requests: 64, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.2147 slot-h, delay: 1.591 min, written: 1223 KiB, requests: 64, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: edb27acbe9cfb0b6430159add18b93cf
+passed-as: 'cc7213803025fc46afb2d5d22e29f2e7'
 scenario-file: '../../scenarios/worker-too-late-adopted.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 799
-    fingerprint: 9e61d2ef3ba1b186526d948539caa93d
+    fingerprint: d97b196393894daee0a0d8b47918356c
     layers:
       F1: f621f6b6c461c46dd5261987931fb5b5
-      F2: d1c342e91e241fd5af709749ea3c8ec4
-      F3: 3738f2380fb3c27534afd5bf707cfc8f
+      F2: 0e976fe138eac5000984de3c006e0522
+      F3: 67d207429ed06e6e2b206353e51bf0e6
       F4: f62831df4cf56ddb525bd5b3910efb90
-      F5: 482187e9029bfedb7707add125de2e76
+      F5: af81114bb392b98718819eb9cf5186a5
       F6: 805e648caf7824925bcd8a8fdb0f9890
     spacing: 32
     points: [
@@ -34,7 +36,7 @@ runs:
       ac63347712497689, 4cef3df8b26a8bbd, 94e947ddd1b747f4, 41fed052e2483fe9,
       ed23e9043402ce38, 8efdad446cbccea2, cc865a21f96645c3, 37d44714a281ee47,
       6b43826c359d5e07, 51d454fdc8ffce20, 0afa892394be839b, 3c54415294be839b,
-      7034d8c6f8744fe9, d65b1c18238ae837, b0b96359b5a5b86e, b4c356bd6f7f3937]
+      7034d8c62601c6d3, d65b1c18ac234b68, b0b96359c5f7d37b, b4c356bdced952da]
 metrics:
   events: {values: [799], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [165412489317], better: lower, tolerance: 1%, gate: true}

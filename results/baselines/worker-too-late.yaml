@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: worker-too-late
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,23 +9,25 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.3727 slot-h, delay: 2.012 min, written: 1222 KiB, requests: 80, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.3727 slot-h, delay: 2.012 min, written: 1222 KiB, requests: 80, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.3727 slot-h, delay: 2.012 min, written: 1222 KiB, requests: 80, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.3727 slot-h, delay: 2.012 min, written: 1222 KiB, requests: 80, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: c0ea06fcefc5412d69ae2c1775247a94
+passed-as: 'be9d8473dfd9cf1bf2062bd0c12060f2'
 scenario-file: '../../scenarios/worker-too-late.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 883
-    fingerprint: 425904184effac4364d233c187ae0f6b
+    fingerprint: 11208271b41d300edb78b6bc7201af83
     layers:
       F1: edbb7f64e813f7b40d11b35948b06be8
-      F2: 72a464483f51b705ef16b3bddbe4544b
-      F3: 6d9c99b029e652253961f6b06f136345
+      F2: 752995150e549998f07f7447733d21d4
+      F3: b2ef1f984387160adee29088dfc8b791
       F4: 8d1d71d271fee7b4c6fe488f3ca43c6c
-      F5: 8878432f2ca49a91ae30a524d0689e27
+      F5: b73f3ba42ef794683eb3ba5b38d7928c
       F6: 9b1604db56edf5fe92130610dab04945
     spacing: 32
     points: [
@@ -35,7 +37,7 @@ runs:
       ed23e9043402ce38, 8efdad446cbccea2, b7ccd1476cbccea2, 4ec1370ac6a62c5c,
       f223d02833babe7f, 6fae6179bb578642, 7ec863a3a28917b9, b8f3dce73bc438d4,
       6b00b23aefbd647c, 7c845921e64a2712, 19b5a3eae64a2712, 2c8df8d2eb03e71c,
-      8f6171a79482c9e6, 0ce624b3854712be, c5d73f5635b3f8fd]
+      8f6171a79482c9e6, 0ce624b3854712be, 39ded8d835b3f8fd]
 metrics:
   events: {values: [883], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [190680248286], better: lower, tolerance: 1%, gate: true}

@@ -10,24 +10,25 @@ reasons:
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.4532 slot-h, delay: 1.373 min, written: 733.7 KiB, requests: 31, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.4532 slot-h, delay: 1.373 min, written: 733.7 KiB, requests: 31, seeds: 1, model: 18, recoup: '0.14.0'}
   - {why: 'Model 20: restarts, failed recoveries and failed flushes follow the replay on Flink.', bad-runs: 0%, lost-work: 0.4532 slot-h, delay: 1.373 min, written: 729.8 KiB, requests: 30, seeds: 1, model: 20, recoup: '0.16.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.4532 slot-h, delay: 1.373 min, written: 729.8 KiB, requests: 30, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 7d2edc86ea80c12616981b8fce61e615
 passed-as: '2495728fcd5b64371c2ce53bb3ad9cd5'
 scenario-file: '../../scenarios/write-error.yaml'
 not-simulated: []
 recoup: '0.16.0'
 model: 20
-source-digest: 'fa7b9df453e1124f'
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1952
-    fingerprint: 4aab879c9c8d60785228e39216772548
+    fingerprint: 88c0f25012e914020e4d08bef4d4656c
     layers:
       F1: d7807dab806cb00c3781e240aec3772a
-      F2: 84ff38c6f53dff62916a03136be32cac
-      F3: e76b1f6b8615a1bfc7eeffc51ff1c44a
+      F2: 66622b93bfe7012911437384afdc99f6
+      F3: 344f2549b2891678f55aa00c475df27b
       F4: 2ac69c621b35b1347478f0c50258a4c8
-      F5: 31674ad42f49be64f271028072833144
+      F5: 3e58bc8c67c11f36248ae557e51bfd35
       F6: dd8d687c6e8945feede43bf33b19f9d1
     spacing: 64
     points: [

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: zombie-master-fenced
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,20 +9,22 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.194 slot-h, delay: 0.6961 min, written: 12830 KiB, requests: 78, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.194 slot-h, delay: 0.6961 min, written: 12830 KiB, requests: 78, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.194 slot-h, delay: 0.6961 min, written: 12830 KiB, requests: 78, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.194 slot-h, delay: 0.6961 min, written: 12830 KiB, requests: 78, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: e37fcd1e7a914dd329b099ee60696993
+passed-as: 'feb634410c498e4a8afe5237b4d459ed'
 scenario-file: '../../scenarios/zombie-master-fenced.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1495
-    fingerprint: 60d54c484cf2b24a0b63c9ac825ef192
+    fingerprint: 605026346d3facb26e6e1a9af0c87872
     layers:
       F1: d53f3efce1fc486d7e6c371f61c02187
-      F2: e1b687431637a1696f31f989ece1ed60
+      F2: c9c8b69d287d4d0d59c8e7bac90bf71f
       F3: 89dd19f986f6ea92ed47d0fab2f89468
       F4: bfd32da593e67c2fe9077b04c9b7ab88
       F5: 358d3a7cb6c6ab4311c4ce5d1a85346d
@@ -34,7 +36,7 @@ runs:
       19a07f1f4cd5939a, 2505ef274cd5939a, 78abc5586c09f958, 3293201530766e49,
       e35f908930766e49, 21c0b92830766e49, 71f27c008d266547, 16f1a1742c157e14,
       0339c72c1cd92d42, a3c3739c6d2673cb, 53332c57b69493e2, 1c622c6ebe9dd272,
-      db74fca93132fd04, 81ffaa5de34db4cf, 77a03c3eac3fab01]
+      db74fca93132fd04, 81ffaa5de34db4cf, 33ffa743ac3fab01]
 metrics:
   events: {values: [1495], better: neither, tolerance: 1%, gate: false}
   makespan: {values: [102254726279], better: lower, tolerance: 1%, gate: true}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-version: 8
+version: 9
 baseline: zombie-master
 reasons:
   - {why: 'Model 13: hardened retries only failed snapshots, and probes a failing storage.', recoup: '0.10.0'}
@@ -9,23 +9,25 @@ reasons:
   - {why: 'The baselines start a history of their means.', bad-runs: 0%, lost-work: 0.2242 slot-h, delay: 0.6981 min, written: 13210 KiB, requests: 35, seeds: 1, model: 16, recoup: '0.12.0'}
   - {why: 'The model counts the rows that a failed job leaves, and the format is 8.', bad-runs: 0%, lost-work: 0.2242 slot-h, delay: 0.6981 min, written: 13210 KiB, requests: 35, seeds: 1, model: 17, recoup: '0.13.0'}
   - {why: 'Model 18: a failed job leaves committed rows, and a consumer prefers its producer.', bad-runs: 0%, lost-work: 0.2242 slot-h, delay: 0.6981 min, written: 13210 KiB, requests: 35, seeds: 1, model: 18, recoup: '0.14.0'}
+  - {why: 'A subtask gets any free slot of the job''s pool, as on Flink.', bad-runs: 0%, lost-work: 0.2242 slot-h, delay: 0.6981 min, written: 13210 KiB, requests: 35, seeds: 1, model: 20, recoup: '0.16.0'}
 scenario: 96b4e34475c4718b91e5ee34ac63cbbd
+passed-as: '85d10648aeb665046e1e604bdccc1fee'
 scenario-file: '../../scenarios/zombie-master.yaml'
 not-simulated: []
-recoup: '0.14.0'
-model: 18
-source-digest: '73d966a1b2e186f6'
+recoup: '0.16.0'
+model: 20
+source-digest: 'ca70bff129394005'
 runs:
   - seed: 1
     state: FINISHED
     events: 1455
-    fingerprint: a1494c96213d3b0f04e0b679ce946599
+    fingerprint: bc81d5dc66e074f01e2038e72ea29e73
     layers:
       F1: 3b8e7eb233b73353083f14156f558f2f
-      F2: b7a97de9507dd7ff6bcf8ece06ab6fc1
-      F3: 09895ba4e7d024063bf5181f27e4adcc
+      F2: efaea2463c69793535173e413ecbe1e2
+      F3: 3fbad38cb8a0b12807f4a597d8bbd1b5
       F4: 54c5b2e3ab211c9c14fc81aaff5cde35
-      F5: 706f1c5023035742ea034f34e202a961
+      F5: 90315375daeac9f8ee44694c6ee58df2
       F6: 90206118b483e8b8f17a1ff1e0f497c8
     spacing: 64
     points: [
