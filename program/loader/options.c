@@ -746,7 +746,7 @@ static const struct scenario_option rows[] = {
      NULL},
     {SCENARIO_SECTION_FAULT, "slow", SCENARIO_CHOICE, "storage|worker|taskmanager", 0, 0, NULL, 0,
      NONE, NONE,
-     "Effect: storage operations, or the attempts that start on a TaskManager, take longer.", NULL},
+     "Effect: storage operations, or the attempts on a TaskManager, take longer.", NULL},
     {SCENARIO_SECTION_FAULT, "factor", SCENARIO_DECIMAL, NULL, ONE, 1000000 * ONE, NULL, 0,
      MODEL(fault, factor_nano), NONE,
      "With slow: multiplies the storage's latencies and transfer times, or the duration of an "

@@ -60,7 +60,8 @@ ROWS: dict[str, dict[str, Selects | str]] = {
             '[first campaign](flink/README.md#earlier-campaigns)'),
         'YARN': fitted('timeouts-and-yarn', ', on one host'),
         'Flink 2.0 to 2.2': 'Read; a few runs of 2.0.1 and one of 2.2',
-        'Native Kubernetes, the operator, Amazon S3, GCS, Celeborn': 'Read'}}
+        'Celeborn': 'Fitted, to a few runs on Flink 1.20',
+        'Native Kubernetes, the operator, Amazon S3, GCS': 'Read'}}
 
 
 def count(hits: Sequence[bool]) -> str:
