@@ -332,7 +332,7 @@ static const struct {
     [CHOICE_REJECTED] = {"flagged", "a rule rejects it"},
     [CHOICE_EXCEEDS_BOUND] = {"exceeds-bound", "it misses a requirement"},
     [CHOICE_HARMFUL_TUNING] = {"harmful-tuning", "its tuning adds delay or lost work"},
-    [CHOICE_SLOWS_JOB] = {"slows-job", "it makes every run over 5% slower"},
+    [CHOICE_SLOWS_JOB] = {"slows-job", "it makes a run without faults over 5% slower"},
     [CHOICE_ADDS_WRONG_OUTPUT] = {"wrong-output", "it lets the job finish with wrong output"},
     [CHOICE_MORE_WRONG_OUTPUT] = {"less-safe", "another configuration has less wrong output"},
     [CHOICE_MORE_FAILURES] = {"more-failures", "another configuration has fewer failed runs"},

@@ -196,7 +196,9 @@ static bool ignored(struct scenario_loader *loader, const struct scenario_node *
 static void count_other(struct scenario_loader *loader, const struct scenario_node *node)
 {
     const struct scenario_flink_key *key = scenario_flink_keys_find(node->key);
-    if (node->from_file || (key != NULL && key->is_advised)) {
+    // The deployment mode decides some rules, and whether a JobMaster starts in a new JVM.
+    if (node->from_file || (key != NULL && key->is_advised) ||
+        strcmp(node->key, CONFIG_TARGET) == 0) {
         return;
     }
     if (node->origin == SCENARIO_OVERRIDE) {

@@ -144,6 +144,25 @@ class Sweep(Speculation):
         self.assertRegex(advice, r'multiplier to 1\.2\..* The job then takes')
         self.assertNotIn('Clearly worse', advice)
 
+    def test_a_sweep_without_fixes_does_not_give_up_speculation_for_a_warning(self):
+        self.given([EVEN], [SLOW], RECOVERY | RESTARTS)
+        self.user.write('sweep.yaml', json.dumps({
+            'version': 1, 'name': 'onoff', 'scenario': 'job.yaml', 'replications': 10,
+            'axes': [{'path': ENABLED, 'values': [False, True]}]}))
+        self.assertIn('current values are best', self.screen('sweep', 'sweep.yaml'))
+
+    def test_a_sweep_of_a_condition_without_a_failure_shows_the_durations(self):
+        self.given([EVEN], options={ENABLED: 'false'})
+        self.assertIn('duration ranges from 1.67 min with workers=4 to 6.67 min', self.screen(
+            'sweep', 'job.yaml', '--vary=cluster.workers=1', '--failure=none', '--db=job.db'))
+
+    def test_a_recorded_parallelism_is_named_as_the_reason_for_no_effect(self):
+        self.given([FIRST, EVEN | {'inputs': ['first'], 'parallelism': 'auto',
+                                   'recorded-parallelism': 4}], options={ENABLED: 'false'})
+        key = 'execution.batch.adaptive.auto-parallelism.max-parallelism'
+        self.assertIn('A stage with recorded-parallelism does not use max-parallelism', self.screen(
+            'sweep', 'job.yaml', f'--vary={key}=2,8', '--failure=none', '--db=job.db'))
+
     def test_the_row_that_turns_speculation_on_gets_its_fix(self):
         second = EVEN | {'name': 'b', 'inputs': ['a']}
         self.given([EVEN, second], [SLOW], RECOVERY | RESTARTS | {ENABLED: 'false'}, estimates={})
@@ -254,7 +273,9 @@ class FirstJobMaster(Speculation):
         self.assertLess(job['faultless_makespan_ns'], 500e9)
 
     def test_a_session_cluster_has_a_warm_jvm(self):
-        self.assertEqual(self.ending('--set=config.execution.target=remote'), 'finished')
+        session = '--set=config.execution.target=remote'
+        self.assertEqual(self.ending(session), 'finished')
+        self.assertNotIn('no effect', self.screen('run', 'job.yaml', session))
 
 
 class Placement(Speculation):

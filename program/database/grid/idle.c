@@ -3,9 +3,12 @@
 // What had no effect on the runs of a grid: faults that stayed away, and options that the cluster
 // does not use.
 #include <stdio.h>
+#include <string.h>
 
 #include "database/grid/parts.h"
 #include "loader/flink_keys.h"
+#include "util/names.h"
+#include "util/stored.h"
 
 // Conditions on a point's resolved scenario. A path has a fault's name, or else its index.
 #define IS_RANDOM_SQL                                                                              \
@@ -49,6 +52,27 @@ static void load_faults(struct grid *grid)
     }
 }
 
+// The options of the adaptive parallelism decide nothing if each such stage has a recorded one.
+static bool find_pinned(const char *canonical, const char *key, struct scenario_unused *out)
+{
+    static const char prefix[] = "execution.batch.adaptive.auto-parallelism.";
+    struct stored_line line;
+    uint32_t n_auto = 0;
+    uint32_t n_recorded = 0;
+
+    if (!util_starts_with(key, prefix) || util_ends_with(key, ".enabled")) {
+        return false;
+    }
+    while (stored_next(&canonical, "job.stages.", &line)) {
+        n_auto += stored_path_ends_with(&line, ".parallelism") && stored_value_is(&line, "auto");
+        n_recorded += stored_path_ends_with(&line, ".recorded-parallelism");
+    }
+    (void)snprintf(out->user, sizeof(out->user), "A stage with recorded-parallelism");
+    (void)snprintf(out->instead, sizeof(out->instead), "job.stages.NAME.parallelism");
+    out->name = key + strlen(prefix);
+    return n_auto > 0 && n_auto == n_recorded;
+}
+
 static void find_unused(struct grid *grid, struct grid_axis *axis)
 {
     struct util_text text = {0};
@@ -57,7 +81,8 @@ static void find_unused(struct grid *grid, struct grid_axis *axis)
     for (uint32_t i = 0; is_unused && i < grid->n_points; i++) {
         util_text_clear(&text);
         is_unused = grid_read_scenario(grid, &grid->points[i], &text) == SQLITE_OK &&
-                    scenario_flink_find_unused(util_text_string(&text), axis->key, &unused);
+                    (scenario_flink_find_unused(util_text_string(&text), axis->key, &unused) ||
+                     find_pinned(util_text_string(&text), axis->key, &unused));
     }
     if (is_unused) {
         util_text_clear(&text);

@@ -397,6 +397,8 @@ static void explain_flat(const struct ranking *t, uint32_t a, bool has_object_st
     } else if (other != SCENARIO_FAILURE_NONE) {
         util_text_format(text, "it matters mainly after %s (--failure %s)",
                          scenario_failure_info(other)->phrase, scenario_failure_info(other)->word);
+    } else if (t->setup.n_faults == 0) {
+        util_text_add(text, "a run without a failure hardly depends on it");
     } else {
         util_text_add(text, "the failure of these runs hardly depends on it");
     }
@@ -414,10 +416,20 @@ static void describe_flat(const struct ranking *t, uint32_t a, bool has_object_s
     }
     util_shown(text, grid_axis_title(axis));
     if (axis->numeric) {
+        // The row without the fixes can have a value that no compared row has.
+        uint32_t first = axis->n_values - 1;
+        uint32_t last = 0;
+
+        for (uint32_t i = 0; i < t->grid->n_points; i++) {
+            const uint32_t own = t->grid->points[i].values[a];
+
+            first = is_on_line(t, a, i) && own < first ? own : first;
+            last = is_on_line(t, a, i) && own > last ? own : last;
+        }
         util_text_add(text, " from ");
-        util_shown(text, grid_value(axis, 0, value));
+        util_shown(text, grid_value(axis, first, value));
         util_text_add(text, " to ");
-        util_shown(text, grid_value(axis, axis->n_values - 1, value));
+        util_shown(text, grid_value(axis, last, value));
     }
     util_text_format(text, " changes %s, because ",
                      effect == AXIS_FLAT ? "neither lost work nor I/O" : "only the I/O");

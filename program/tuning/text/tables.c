@@ -107,7 +107,8 @@ static const struct selection_objective *objective_column(const struct table *ta
 // A screen has no room for both durations and the I/O.
 static bool has_io(const struct table *table)
 {
-    return !table->has_durations || table->is_verbose || ranking_varies_log(table->grid);
+    return !table->has_durations || !table->has_faults || table->is_verbose ||
+           ranking_varies_log(table->grid);
 }
 
 static void add_headings(struct table *table)
@@ -636,6 +637,16 @@ static void add_objections(const struct ranking *t, enum document_length from,
     }
 }
 
+bool selection_has_no_faults(const struct selection *selection)
+{
+    for (uint32_t c = 0; c < selection->grid->n_conditions; c++) {
+        if (selection_has_runs(selection, c) && selection->rankings[c].setup.n_faults > 0) {
+            return false;
+        }
+    }
+    return !selection->grid->has_earlier_rule && selection->grid->n_failover_runs == 0;
+}
+
 // `t` describes the runs, and `is_compared` says whether the rows are its points.
 static void add_tables(const struct selection *selection, const struct ranking *t, bool is_compared,
                        const char *condition, enum document_length from, struct document *document)
@@ -646,7 +657,8 @@ static void add_tables(const struct selection *selection, const struct ranking *
                           .work = sweep_find_unit(selection->grid, GRID_LOST_WORK),
                           .delay = sweep_find_unit(selection->grid, GRID_DELAY),
                           .duration = sweep_find_unit(selection->grid, GRID_MAKESPAN),
-                          .has_durations = ranking_compares_durations(t->grid),
+                          .has_durations = ranking_compares_durations(t->grid) ||
+                                           selection_has_no_faults(selection),
                           .has_faults = t->setup.n_faults > 0,
                           .section = GRID_NONE};
 

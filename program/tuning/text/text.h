@@ -121,6 +121,8 @@ void table_add_mean(const struct grid_point *point, enum grid_metric metric, str
 void selection_describe_failure(const struct selection *selection, struct util_text *text);
 // Appends the tables of the settings.
 void selection_add_tables(const struct selection *selection, struct document *document);
+// Whether no run has a fault, so that only the durations can differ.
+bool selection_has_no_faults(const struct selection *selection);
 // Appends those of the sensitivity sweeps, which vary the timeouts.
 void selection_add_timeouts(const struct selection *selection, struct document *document);
 // Appends the failure type of a point of such a sweep, or else its values. Returns a SQLite code.

@@ -146,41 +146,52 @@ void selection_describe_best_gain(const struct selection *selection, struct util
     }
 }
 
-static double mean_loss(const struct grid_point *point)
+static void describe_ends(const struct grid *whole, const struct grid_point *const ends[2],
+                          enum grid_metric metric, const char *lead, bool has_labels,
+                          struct util_text *text)
 {
-    return point->all[GRID_LOST_WORK].mean;
+    const struct util_unit unit = sweep_find_unit(whole, metric);
+
+    for (size_t i = 0; i < 2; i++) {
+        util_text_format(text, "%s%s",
+                         i == 0       ? lead
+                         : has_labels ? " to "
+                                      : " and ",
+                         util_estimate_in(NULL, unit, ends[i]->all[metric].mean, (double)NAN).text);
+        if (has_labels) {
+            util_text_add(text, " with ");
+            util_shown(text, whole->conditions[ends[i]->condition].label);
+        }
+    }
+    util_text_char(text, '.');
 }
 
 bool selection_describe_conditions(const struct selection *selection, struct util_text *text)
 {
     const struct grid *whole = selection->grid;
-    const struct util_unit work = sweep_find_unit(whole, GRID_LOST_WORK);
-    const struct util_unit delay = sweep_find_unit(whole, GRID_DELAY);
-    const struct grid_point *ends[2] = {NULL, NULL}; // with the least and the most lost work
+    const enum grid_metric metric =
+        selection_has_no_faults(selection) ? GRID_MAKESPAN : GRID_LOST_WORK;
+    const struct grid_point *ends[2] = {NULL, NULL}; // with the least and the most of the metric
 
     for (uint32_t c = 0; c < whole->n_conditions; c++) {
         if (selection_has_runs(selection, c)) {
             const struct grid_point *point =
                 &whole->points[whole->conditions[c].points[selection->rankings[c].center]];
+            const double mean = point->all[metric].mean;
 
-            ends[0] = ends[0] == NULL || mean_loss(point) < mean_loss(ends[0]) ? point : ends[0];
-            ends[1] = ends[1] == NULL || mean_loss(point) >= mean_loss(ends[1]) ? point : ends[1];
+            ends[0] = ends[0] == NULL || mean < ends[0]->all[metric].mean ? point : ends[0];
+            ends[1] = ends[1] == NULL || mean >= ends[1]->all[metric].mean ? point : ends[1];
         }
     }
     if (ends[0] == ends[1]) {
         return false;
     }
-    for (size_t i = 0; i < 2; i++) {
-        util_text_format(text, "%s%s with ", i == 0 ? "Lost work ranges from " : " to ",
-                         util_estimate_in(NULL, work, mean_loss(ends[i]), (double)NAN).text);
-        util_shown(text, whole->conditions[ends[i]->condition].label);
+    if (metric == GRID_MAKESPAN) {
+        describe_ends(whole, ends, metric, "The duration ranges from ", true, text);
+    } else {
+        describe_ends(whole, ends, metric, "Lost work ranges from ", true, text);
+        describe_ends(whole, ends, GRID_DELAY, " Their delays are ", false, text);
     }
-    for (size_t i = 0; i < 2; i++) {
-        util_text_format(
-            text, "%s%s", i == 0 ? ". Their delays are " : " and ",
-            util_estimate_in(NULL, delay, ends[i]->all[GRID_DELAY].mean, (double)NAN).text);
-    }
-    util_text_char(text, '.');
     return true;
 }
 

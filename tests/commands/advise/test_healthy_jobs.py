@@ -117,7 +117,6 @@ class JobId(Advising):
 
     def test_a_new_cluster_id_or_a_suppression_releases_the_fix(self):
         for name, text in {
-            'variable.sh': script('kubernetes', '-Dkubernetes.cluster-id=load-$RUN', V2_SINK),
             'drawn.sh': script('kubernetes', V2_SINK),
             'yarn.sh': script('yarn', V2_SINK),
             'allowed.sh': script('kubernetes', '-Dkubernetes.cluster-id=load', V2_SINK)
@@ -126,7 +125,11 @@ class JobId(Advising):
         }.items():
             advice = self.advice(self.user.write(name, text))
             (line,) = (line for line in advice['lines'] if line['key'] == HA_TYPE)
-            self.assertEqual('JOB-ID' in line['cost'], name == 'variable.sh', name)
+            self.assertNotIn('JOB-ID', line['cost'], name)
+
+    def test_a_variable_need_not_give_each_run_a_new_id(self):
+        self.user.write('run.sh', script('kubernetes', '-Dkubernetes.cluster-id=a-$RUN', V2_SINK))
+        self.assertEqual(self.user.lint('run.sh')['NO-HA']['held_by'], 'JOB-ID')
 
     def test_existing_high_availability_is_reported(self):
         fixed = f'-Dkubernetes.cluster-id=load {KUBERNETES_HA}'
@@ -151,7 +154,7 @@ class JobId(Advising):
                 ('a.yaml', cluster, None),
                 ('a.yaml', cluster.replace('1.20.1', '2.3.0'), 'warning'),
                 ('a.sh', f'{start} {ID}\n', 'warning'),
-                ('a.sh', f'{start} $RUN {KUBERNETES_HA}\n', None)]:
+                ('a.sh', f'{start} $RUN {KUBERNETES_HA}\n', 'warning')]:
             self.assertEqual(self.severity('JOB-ID', self.user.write(name, text)), severity, text)
 
     def test_the_operator_lets_the_user_delete_results(self):

@@ -81,7 +81,7 @@ class OnePlan(Case):
         self.assertIn('storageDir: s3://YOUR-BUCKET/flink-ha', plan)
         self.assertEqual(self.stored(), plan)
         (self.user.folder / name).unlink()
-        self.assertIn('quorum: YOUR-ZOOKEEPER:2181', self.stored())
+        self.assertEqual(self.stored(), '', 'a job that no longer loads gets no options')
 
     def test_an_option_that_two_rules_set_has_one_value_and_one_cost(self):
         self.user.write('job.yaml', JOB.replace('5 min', '1 min'))

@@ -100,8 +100,8 @@ class Support(Case):
         options = {**SAFE, TIER: 'com.example.Tier'}
         self.assertEqual(self.recovered('config.yaml', formats.flat(options)), 4)
         options['execution.batch-shuffle-mode'] = 'ALL_EXCHANGES_HYBRID_SELECTIVE'
-        self.assertEqual(self.recovered('config.yaml', formats.flat(options)), 0)
-        self.assertEqual(self.user.lint('config.yaml')['REMOTE-SHUFFLE']['severity'], 'warning')
+        self.assertEqual(self.recovered('config.yaml', formats.flat(options)), 'TIMEOUT')
+        self.assertEqual(self.user.lint('config.yaml')['SHUFFLE-TIER']['severity'], 'error')
 
     def test_the_recorded_job_decides(self):
         self.user.write('config.yaml', formats.flat(SAFE))

@@ -152,8 +152,7 @@ class Tuning(unittest.TestCase):
 
         user.paste(screen, 'flink.yaml')
         user.run('lint', '--config', 'flink.yaml')
-        # The files have changed, so the places are unknown, but the options remain.
-        self.assertEqual(options(user.json('recommend', 'job.db')), options(result))
+        self.assertEqual(user.json('recommend', 'job.db')['reason'], 'changed-job')
         user.run('advise', 'job.yaml', '--db', 'job-2.db', *user.job_options(screen))
         self.assertEqual(user.json('recommend', 'job-2.db')['status'], 'keep')
 
@@ -165,8 +164,9 @@ class Tuning(unittest.TestCase):
         screen, result = self.sweep(*FEW)
         fixes = {key: value for key, value in options(result).items() if key != PAUSE}
         self.assertEqual(fixes['env.java.opts.jobmanager'], '-Xrs')
-        user.paste(screen, 'flink.yaml')
         self.assertEqual(options(user.json('recommend', 'new.db')), options(result))
+        user.paste(screen, 'flink.yaml')
+        self.assertEqual(options(user.json('recommend', 'new.db')), {})
 
     def test_shards_workers_and_the_printed_file_give_one_content(self):
         user = self.user

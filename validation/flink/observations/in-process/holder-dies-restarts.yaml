@@ -12,7 +12,8 @@ job:
   stages:
     - {name: scan, parallelism: 4, duration: 1 s, output: 64 kb, source: {assignment: fixed,
        batch-snapshot: true}}
+    # For one reader, pointwise only keeps it on worker 0, away from the worker that dies.
     - {name: join, parallelism: 1, duration: 8 s, reading: 8 s,
-       notices-loss-late: true, inputs: [{from: scan}]}
+       notices-loss-late: true, inputs: [{from: scan, exchange: pointwise}]}
 faults:
   - {at: 5 s, terminate: worker, target: 1}
