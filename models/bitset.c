@@ -189,3 +189,15 @@ uint32_t bitset_count_run(const struct model_bitset *set, uint32_t first, uint32
     }
     return count;
 }
+
+uint32_t bitset_next(const struct model_bitset *set, uint32_t from)
+{
+    SIM_ASSERT(from <= set->size);
+    for (uint64_t at = from; at < set->size; at = next_word(at)) {
+        const uint64_t present = set->level[0][at / 64u] & mask_of(at, set->size);
+
+        if (present != 0)
+            return (uint32_t)(at / 64u * 64u + (uint32_t)__builtin_ctzll(present));
+    }
+    return MODEL_BITSET_END;
+}

@@ -29,6 +29,8 @@ void bitset_remove(struct model_bitset *set, uint32_t member); // no-op when it 
 void bitset_clear(struct model_bitset *set);
 bool bitset_has(const struct model_bitset *set, uint32_t member);
 uint32_t bitset_first(const struct model_bitset *set); // lowest member, or MODEL_BITSET_END
+// The lowest member from `from` on, or MODEL_BITSET_END, in O(size / 64).
+uint32_t bitset_next(const struct model_bitset *set, uint32_t from);
 uint32_t bitset_take(struct model_bitset *set); // removes the lowest member of a set that has one
 
 // The same for the members first .. first + count - 1, in O(count / 64).

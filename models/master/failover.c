@@ -449,6 +449,8 @@ static bool fails_alone(struct model_world *w, uint32_t index)
 {
     if (!w->config->speculation.enabled || !copies_survive(w, index))
         return false;
+    if (w->steps != NULL)
+        steps_write(w, "fail-alone attempt=%" PRIu32, index);
     if (!is_suspended_first(w) && !restart_allowed(w, w->incidents.failure.incident))
         incident_fails_job(w, w->incidents.failure);
     return true;

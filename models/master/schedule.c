@@ -382,6 +382,37 @@ static void deploy(struct model_world *w, uint32_t gid)
     world_push(w, attempt->start_ns, MODEL_EVENT_ATTEMPT_START, index, 0);
 }
 
+static bool has_free_slots(struct model_world *w, uint64_t needed)
+{
+    const struct model_bitset *workers = &w->schedule.free_workers;
+    uint64_t n = 0;
+
+    for (uint32_t worker = bitset_first(workers); worker != MODEL_BITSET_END && n < needed;
+         worker = bitset_next(workers, worker + 1)) {
+        for (uint32_t slot = 0; slot < w->config->cluster.slots; slot++)
+            n += schedule_is_slot_free(w, worker, slot) ? 1 : 0;
+    }
+    return n >= needed;
+}
+
+// Flink deploys the copies of one check only when all of them have slots
+// (DefaultExecutionDeployer.waitForAllSlotsAndDeploy). Returns whether the earliest ones did.
+static bool deploy_copies(struct model_world *w)
+{
+    struct model_speculation_state *s = &w->speculation;
+    int64_t at_ns;
+
+    if (!has_free_slots(w, copies_find_batch(w, &at_ns)))
+        return false;
+    for (uint32_t gid = bitset_first(&s->wanted); gid != MODEL_BITSET_END;
+         gid = bitset_next(&s->wanted, gid + 1)) {
+        while (bitset_has(&s->wanted, gid) && s->requests[gid].at_ns == at_ns && w->error == 0 &&
+               w->schedule.free_workers.count > 0)
+            deploy(w, gid);
+    }
+    return w->error == 0;
+}
+
 void schedule_deploy(struct model_world *w)
 {
     struct model_schedule *s = &w->schedule;
@@ -395,8 +426,8 @@ void schedule_deploy(struct model_world *w)
         if (w->outage.open)
             outage_end(w);
     }
-    while (w->speculation.wanted.count > 0 && s->free_workers.count > 0 && w->error == 0)
-        deploy(w, bitset_take(&w->speculation.wanted));
+    while (w->speculation.wanted.count > 0 && s->free_workers.count > 0 && deploy_copies(w))
+        continue;
     if (w->speculation.has_lost_timer)
         blocks_await_slots(w);
 }

@@ -24,6 +24,9 @@ static void set_blocked(struct model_world *w, uint32_t node, bool is_blocked)
 
     SIM_ASSERT(w->speculation.nodes[node].is_blocked != is_blocked);
     w->speculation.nodes[node].is_blocked = is_blocked;
+    if (w->steps != NULL) {
+        steps_write(w, "block node=%" PRIu32 " is-blocked=%d", node, is_blocked);
+    }
     for (uint32_t i = first; i - first < workers_per_node(w) && i < w->config->cluster.workers;
          i++) {
         const struct model_worker *worker = &w->workers.list[i];

@@ -18,8 +18,30 @@ void copies_want(struct model_world *w, uint32_t gid)
         n++;
     }
     if (n < w->config->speculation.attempts_max) {
+        struct model_copy_request *request = &w->speculation.requests[gid];
+
+        request->at_ns = bitset_has(&w->speculation.wanted, gid) ? request->at_ns : w->now_ns;
+        request->count = w->config->speculation.attempts_max - n;
         bitset_add(&w->speculation.wanted, gid);
     }
+}
+
+uint64_t copies_find_batch(const struct model_world *w, int64_t *at_ns)
+{
+    const struct model_speculation_state *s = &w->speculation;
+    uint64_t count = 0;
+
+    SIM_ASSERT(s->wanted.count > 0);
+    *at_ns = INT64_MAX;
+    for (uint32_t gid = bitset_first(&s->wanted); gid != MODEL_BITSET_END;
+         gid = bitset_next(&s->wanted, gid + 1)) {
+        if (s->requests[gid].at_ns < *at_ns) {
+            *at_ns = s->requests[gid].at_ns;
+            count = 0;
+        }
+        count += s->requests[gid].at_ns == *at_ns ? s->requests[gid].count : 0;
+    }
+    return count;
 }
 
 void copies_add(struct model_world *w, uint32_t attempt)
@@ -32,7 +54,9 @@ void copies_add(struct model_world *w, uint32_t attempt)
     copy->is_copy = copy->is_speculative = true;
     copy->next = first->next;
     first->next = attempt;
-    copies_want(w, gid);
+    if (--w->speculation.requests[gid].count == 0) {
+        bitset_remove(&w->speculation.wanted, gid);
+    }
 }
 
 bool copies_is_live(const struct model_world *w, uint32_t attempt)

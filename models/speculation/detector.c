@@ -21,6 +21,7 @@ int speculation_init(struct model_world *w)
     sim_chunks_init(&s->suspects, w->arena, sizeof(uint32_t), SUSPECTS_SHIFT);
     s->stages = world_alloc(w, w->config->n_stages, sizeof(*s->stages));
     s->nodes = world_alloc(w, w->config->cluster.workers, sizeof(*s->nodes));
+    s->requests = world_alloc(w, w->n_subtasks, sizeof(*s->requests));
     s->due_ns = INT64_MAX;
     for (uint32_t i = 0; s->stages != NULL && i < w->config->n_stages; i++) {
         s->stages[i].scores = world_alloc(w, w->stages[i].capacity / 2 + 1, sizeof(int64_t));
@@ -249,6 +250,9 @@ void speculation_begin(struct model_world *w)
         is_exposed &&
         world_sample(w, &w->config->estimates.jobmaster_start, MODEL_STREAM_RACE, MODEL_RACE_TIMER,
                      incarnation, incarnation - 1) > w->config->speculation.check_interval_ns;
+    if (w->steps != NULL) {
+        steps_write(w, "detector-start lost-timer=%d", s->has_lost_timer);
+    }
     for (uint32_t i = 0; i < w->config->n_stages; i++) {
         s->stages[i].is_checked = false;
         speculation_stage_changed(w, i);
@@ -357,6 +361,9 @@ void speculation_check(struct model_world *w, uint64_t incarnation)
     }
     s->due_ns = INT64_MAX;
     s->checked_ns = w->now_ns;
+    if (w->steps != NULL) {
+        steps_write(w, "slow-check");
+    }
     for (uint32_t i = 0; i < w->config->n_stages; i++) {
         if (s->stages[i].is_stale) {
             recount(w, i);

@@ -52,12 +52,18 @@ struct model_node_block {
     int64_t until_ns; // once there are none
 };
 
+struct model_copy_request { // of a subtask that is `wanted`
+    int64_t at_ns;          // the check that has made it
+    uint32_t count;
+};
+
 struct model_speculation_state {
     struct sim_chunks contenders;
     struct sim_chunks suspects; // uint32_t: attempts that the checks look at
     struct model_stage_watch *stages;
     struct model_node_block *nodes;
     struct model_bitset wanted; // gids whose copy waits for a slot
+    struct model_copy_request *requests; // by gid
     int64_t origin_ns;          // the checks follow it by multiples of their interval
     int64_t checked_ns;         // the last check that was simulated
     int64_t due_ns;             // the next one; INT64_MAX: nothing can change
@@ -112,8 +118,10 @@ void blocks_fail_job(struct model_world *w, uint64_t incarnation);
 
 // --- copies (copies.c) ---------------------------------------------------------------------------
 
-// The subtask gets a copy when a slot is free, unless it has enough or its sink forbids that.
+// A check requests copies for the subtask, unless it has enough or its sink forbids that.
 void copies_want(struct model_world *w, uint32_t gid);
+// Finds the earliest check whose copies wait for slots, and returns their number.
+uint64_t copies_find_batch(const struct model_world *w, int64_t *at_ns);
 // Makes a deployed attempt a copy of its subtask's.
 void copies_add(struct model_world *w, uint32_t attempt);
 // Whether the attempt is a live copy. Unlike the other functions, this needs no speculation.

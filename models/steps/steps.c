@@ -17,6 +17,7 @@ struct told_stage {
 struct model_steps {
     struct told_stage *stages;
     uint8_t *states;      // by gid: enum model_subtask_state
+    bool *wants_copy;     // by gid
     uint32_t incarnation; // the last master that has opened or read its log
     const char *phase;    // of the last check
     bool has_news;        // since that check
@@ -76,9 +77,6 @@ static const char *find_obstacle(const struct model_config *config)
     if (has_own_engine(&config->engine)) {
         return "engine";
     }
-    if (config->speculation.enabled) {
-        return "speculation";
-    }
     if (config->has_remote_shuffle || config->hybrid_hangs) {
         return "shuffle";
     }
@@ -116,8 +114,20 @@ static void describe_options(struct model_world *w)
                 " sources=%" PRIu32 " late=%d",
                 rule->min, rule->max, rule->bytes_per_subtask, rule->default_source_parallelism,
                 w->config->creates_stages_late);
-    steps_write(w, "names host=%" PRIu32 " id=%" PRIu32, w->config->cluster.host_name_bytes,
-                w->config->cluster.worker_id_bytes);
+    steps_write(w, "names host=%" PRIu32 " id=%" PRIu32 " per-node=%" PRIu32,
+                w->config->cluster.host_name_bytes, w->config->cluster.worker_id_bytes,
+                w->config->cluster.workers_per_node);
+}
+
+static void describe_speculation(struct model_world *w)
+{
+    const struct model_speculation *rule = &w->config->speculation;
+
+    steps_write(w,
+                "speculation attempts=%" PRIu32 " block=%" PRId64 " interval=%" PRId64
+                " lower-bound=%" PRId64 " ratio=%" PRId64 " multiplier=%" PRId64,
+                rule->attempts_max, rule->block_ns, rule->check_interval_ns, rule->lower_bound_ns,
+                rule->ratio_nano, rule->multiplier_nano);
 }
 
 // Whether the stage's parallelism depends on more than the bytes that its inputs report.
@@ -141,11 +151,12 @@ static void describe_stage(struct model_world *w, uint32_t index)
     steps_write(w,
                 "stage name=%s parallelism=%" PRIu32 " auto=%d given=%d capacity=%" PRIu32
                 " coordinator=%d snapshots=%d state=%" PRIu64 " splits=%" PRIu32
-                " split-state=%" PRIu64,
+                " split-state=%" PRIu64 " copies=%d",
                 stage->name, stage->parallelism, is_auto, has_given_parallelism(w->config, stage),
                 w->stages[index].capacity, w->stages[index].coordinator != MODEL_NONE,
                 stage->coordinator.batch_snapshot, stage->coordinator.state_bytes,
-                stage->source.present ? stage->source.splits : 0, stage->source.split_state_bytes);
+                stage->source.present ? stage->source.splits : 0, stage->source.split_state_bytes,
+                !stage->forbids_copies);
     for (uint32_t k = 0; k < stage->n_inputs; k++) {
         const struct model_input *input = &stage->inputs[k];
         const bool is_forward = is_auto && shuffle_is_forward(w, w->stages[index].in_edges[k]);
@@ -165,18 +176,22 @@ void steps_begin(struct model_world *w)
     struct model_steps *steps = world_alloc(w, 1, sizeof(*steps));
     struct told_stage *stages = world_alloc(w, w->config->n_stages, sizeof(*stages));
     uint8_t *states = world_alloc(w, w->n_subtasks, sizeof(*states));
+    bool *wants_copy = world_alloc(w, w->n_subtasks, sizeof(*wants_copy));
     const char *obstacle = find_obstacle(w->config);
 
     if (w->error != 0) {
         return;
     }
-    *steps = (struct model_steps){.stages = stages, .states = states};
+    *steps = (struct model_steps){.stages = stages, .states = states, .wants_copy = wants_copy};
     w->steps = steps;
     print(w, "recoup-steps %d\n", STEPS_VERSION);
     if (obstacle != NULL) {
         steps_write(w, "unsupported what=%s", obstacle);
     }
     describe_options(w);
+    if (w->config->speculation.enabled) {
+        describe_speculation(w);
+    }
     for (uint32_t i = 0; i < w->config->n_stages; i++) {
         describe_stage(w, i);
     }
@@ -212,6 +227,7 @@ static void tell_start(struct model_world *w, const struct recoup_update *update
     steps_write(w, "start master=%" PRIu32, w->master.incarnation);
     for (uint32_t gid = 0; gid < w->n_subtasks; gid++) {
         steps->states[gid] = MODEL_SUBTASK_WAITING;
+        steps->wants_copy[gid] = false;
     }
     for (uint32_t i = 0; i < w->config->n_stages; i++) {
         steps->stages[i] = (struct told_stage){.pool = MODEL_NONE};
@@ -321,12 +337,14 @@ void steps_record(struct model_world *w, const struct recoup__record *record, ui
 void steps_slot(struct model_world *w, uint32_t attempt, bool lacks_input)
 {
     const struct model_attempt *a = world_attempt(w, attempt);
+    const int64_t weight =
+        w->config->speculation.enabled ? speculation_contender(w, attempt)->weight : 0;
 
     steps_write(w,
                 "slot attempt=%" PRIu32 " stage=%" PRIu32 " subtask=%" PRIu32 " worker=%" PRIu32
-                " lacks-input=%d",
+                " lacks-input=%d copy=%d weight=%" PRId64,
                 attempt, (uint32_t)a->stage, a->gid - w->stages[a->stage].gid_first, a->worker,
-                lacks_input);
+                lacks_input, copies_is_live(w, attempt), weight);
 }
 
 void steps_failure(struct model_world *w, uint32_t attempt, uint64_t missing)
@@ -372,6 +390,12 @@ static void tell_stage(struct model_world *w, uint32_t index)
             w->steps->states[gid] = state;
             steps_write(w, "state stage=%" PRIu32 " subtask=%" PRIu32 " is=%s", index, i,
                         names[state]);
+        }
+        if (w->config->speculation.enabled &&
+            w->steps->wants_copy[gid] != bitset_has(&w->speculation.wanted, gid)) {
+            w->steps->wants_copy[gid] = !w->steps->wants_copy[gid];
+            steps_write(w, "copy stage=%" PRIu32 " subtask=%" PRIu32 " waits=%d", index, i,
+                        w->steps->wants_copy[gid]);
         }
     }
     if (stage->coordinator != MODEL_NONE &&

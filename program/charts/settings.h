@@ -55,7 +55,8 @@ struct settings_chart {
     const char *idle; // a line for each setting that has no column for lack of an effect; or NULL
     struct settings_column *columns; // those of sensitivity sweeps come last
     uint32_t n_columns;
-    struct util_unit work_unit, delay_unit; // those of the tables
+    struct util_unit work_unit, delay_unit, duration_unit; // those of the tables
+    bool has_durations;                                    // in place of the delays
     struct util_text caption;               // lines
     struct sim_arena arena;                 // owns all other texts
 };

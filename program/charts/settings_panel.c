@@ -185,7 +185,7 @@ static bool draw_interval(struct plot *plot, uint32_t line)
 {
     const struct settings_line *own = &plot->column->lines[line];
     const enum settings_cost cost = plot->row->cost;
-    if ((cost != SETTINGS_LOST_WORK && cost != SETTINGS_DELAY) || own->current == GRID_NONE ||
+    if (cost < SETTINGS_LOST_WORK || cost > SETTINGS_DURATION || own->current == GRID_NONE ||
         own->cells[own->current].point->runs == NULL || is_grey(plot, line)) {
         return false;
     }

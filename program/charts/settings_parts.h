@@ -14,6 +14,7 @@ enum settings_cost {
     SETTINGS_WRONG_OUTPUT,
     SETTINGS_LOST_WORK,
     SETTINGS_DELAY,
+    SETTINGS_DURATION, // in place of the delay, if the sweep compares whole durations
     SETTINGS_BYTES,
     SETTINGS_REQUESTS,
     SETTINGS_COSTS

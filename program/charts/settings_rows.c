@@ -28,6 +28,7 @@ enum grid_metric settings_metric(enum settings_cost cost)
 {
     static const enum grid_metric metrics[SETTINGS_COSTS] = {[SETTINGS_LOST_WORK] = GRID_LOST_WORK,
                                                              [SETTINGS_DELAY] = GRID_DELAY,
+                                                             [SETTINGS_DURATION] = GRID_MAKESPAN,
                                                              [SETTINGS_BYTES] = GRID_BYTES,
                                                              [SETTINGS_REQUESTS] = GRID_REQUESTS};
     return metrics[cost];
@@ -114,6 +115,8 @@ static struct util_unit choose_unit(const struct settings_chart *chart, enum set
         return chart->work_unit;
     case SETTINGS_DELAY:
         return chart->delay_unit;
+    case SETTINGS_DURATION:
+        return chart->duration_unit;
     case SETTINGS_BYTES:
         while (size + 1 < sizeof(sizes) / sizeof(sizes[0]) && high >= sizes[size + 1].size) {
             size++;
@@ -152,13 +155,14 @@ struct settings_row settings_row_of(const struct settings_chart *chart,
                                     const struct settings_column *columns, uint32_t n,
                                     enum settings_cost cost)
 {
-    static const char *const titles[SETTINGS_COSTS] = {"Failed", "Wrong output", "Lost work",
-                                                       "Delay",  "Written",      "Requests"};
+    static const char *const titles[SETTINGS_COSTS] = {
+        "Failed", "Wrong output", "Lost work", "Delay", "Duration", "Written", "Requests"};
     const double high = find_scale_end(columns, n, cost);
     struct settings_row row = {.cost = cost,
                                .title = titles[cost],
                                .unit = choose_unit(chart, cost, high),
                                .is_shown = settings_counts_runs(cost) ? high > 0 : !isnan(high)};
+    row.is_shown &= cost != (chart->has_durations ? SETTINGS_DELAY : SETTINGS_DURATION);
     row.high = high > 0 ? high : row.unit.size;
     // As in their tables, timeouts have no rows for the I/O that they do not change.
     if (columns->is_sensitivity && cost >= SETTINGS_BYTES && are_all_flat(columns, n, cost)) {

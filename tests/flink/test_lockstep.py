@@ -132,6 +132,17 @@ class Driver(Case):
                               (Verdict('error'), 1), (Verdict('unsupported', 'shuffle'), 4)):
             self.assertEqual(self.replay(self.SAME, verdict)[0], code, verdict)
 
+    def test_a_run_that_is_cut_off_is_no_agreement(self):
+        for limit in 'stop-at=1ms', 'events-max=1':
+            code, screen = self.replay(self.SAME, settings=(limit,))
+            self.assertEqual(code, 4)
+            self.assertIn('0 of 1 run agreed', screen)
+
+    def test_an_empty_path_is_an_error(self):
+        done = subprocess.run([sys.executable, '-B', ROOT / 'scripts' / 'validate-flink',
+                               '--lockstep', ''], text=True, capture_output=True, check=False)
+        self.assertEqual((done.returncode, 'is empty' in done.stderr), (2, True))
+
     def test_accepting_known_differences_hides_no_other(self):
         code, screen = self.replay(self.KNOWN, accepts_known=True)
         self.assertEqual(code, 0)

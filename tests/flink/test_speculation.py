@@ -89,6 +89,14 @@ class Detector(Speculation):
         self.given([EVEN], [SLOW], {ATTEMPTS: 3})
         self.assertEqual([copy[:2] for copy in self.copies()], [(150, 250)] * 2)
 
+    def test_the_copies_of_one_check_start_when_all_have_slots(self):
+        stage = EVEN | {'duration': {'values': ['100 s', '200 s', '900 s', '900 s']},
+                        'inputs': ['first'], 'parallelism': 4}
+        options = {BASELINE + 'ratio': 0.25, BLOCK: '0 s'}
+        self.given([FIRST, stage], options=options, workers=5)
+        # Three subtasks are slow at 150 s, and two slots are free until one of them ends.
+        self.assertEqual([copy[0] for copy in self.copies()], [200, 200])
+
     def test_long_subtasks_are_copied_in_vain_unless_they_read_more_bytes(self):
         self.given([FIRST, SKEW])
         self.assertEqual(self.copies(), [(150, 400, 'speculation')])
@@ -170,6 +178,10 @@ class Sweep(Speculation):
         screen = self.screen('sweep', *words)
         self.assertIn('false current', screen.replace('unchanged', 'current'))
         self.assertIn('true recommended', screen)
+        self.user.run('report', 'job.db', '-o', 'job.html')
+        page = self.user.read('job.html')
+        self.assertIn('>Duration<', page)
+        self.assertRegex(page, r'<ul class="aside">\n(<li>[^<&]*, stage \w: \d cop.*\n)+</ul>')
         lines = {line['key']: line['value'] for line in self.user.json('advise', *words)['lines']}
         self.assertEqual((lines[ENABLED], lines[INTERVAL]), ('true', '30 s'))
 

@@ -227,14 +227,17 @@ static void list_copies(struct html *page, const struct timeline *lanes)
 
     timeline_describe_copies(lanes, &page->overview->focus, &lines);
     if (lines.size > 0) {
+        char *copy = util_strdup(util_text_string(&lines));
+
         add(page, "<ul class=\"aside\">\n");
-        for (const char *line = strtok_r(lines.data, "\n", &rest); line != NULL;
+        for (const char *line = strtok_r(copy, "\n", &rest); line != NULL;
              line = strtok_r(NULL, "\n", &rest)) {
             add(page, "<li>");
             escaped(page, line);
             add(page, "</li>\n");
         }
         add(page, "</ul>\n");
+        free(copy);
     }
     util_text_release(&lines);
 }

@@ -90,6 +90,12 @@ const PHASES = {detect: ['detection', 'The cluster detects the loss of the JobMa
 const OUTCOMES = {finished: 'finishes', failed: 'fails', hung: 'hangs',
   'wrong-output': 'finishes with wrong output'};
 
+// One check of the detector can start hundreds of copies.
+const EVENTS_SHOWN = 4;
+const joinEvents = (texts) =>
+    texts.slice(0, EVENTS_SHOWN).join(' ') +
+    (texts.length > EVENTS_SHOWN ? ` And ${texts.length - EVENTS_SHOWN} more.` : '');
+
 // The start of each copy, and each change of a block.
 function speculationEvents(run)
 {
@@ -123,8 +129,9 @@ function decisions(run) {
        text: `The job hangs until the simulation ends at ${duration(job.makespan_ns)}.`});
   list.sort((a, b) => a.at - b.at);
   // The buttons step by time, so events of one moment share a stop.
-  return [...new Set(list.map(({at}) => at))].map((at) =>
-    ({at, text: list.filter((event) => event.at === at).map(({text}) => text).join(' ')}));
+  return [...new Set(list.map(({at}) => at)) ].map(
+      (at) =>
+          ({at, text : joinEvents(list.filter((event) => event.at === at).map(({text}) => text))}));
 }
 
 function shell(word) {

@@ -3,6 +3,7 @@
 import collections
 import dataclasses
 import json
+import math
 import pathlib
 import re
 import shlex
@@ -11,6 +12,7 @@ import sys
 import tempfile
 import textwrap
 import time
+from typing import Any
 
 import install
 from lockstep import generator
@@ -26,13 +28,13 @@ RELEASES = {'flink-1.20': '1.20.6', 'flink-2.0': '2.0.2', 'flink-2.1': '2.1.3',
             'flink-2.2': '2.2.1', 'flink-2.3': '2.3.1', 'flink-2.4': '2.4.0'}
 TOPICS = {'scheduling': 'scheduling', 'failures': 'the handling of a failure',
           'log': 'the event log', 'recovery': 'a recovery', 'output': 'the splits of a source',
-          'end': 'the end of the job'}
+          'speculation': 'speculative execution', 'end': 'the end of the job'}
 OBSTACLES = {
     'policies': 'the profile hardened and the recoup.* policies do not exist in Flink',
     'engine': "the keys of `engine` describe another JobManager than Flink's",
-    'speculation': 'the replay has no speculative execution',
     'shuffle': 'the replay has no remote or hybrid shuffle',
     'scheduler': 'the replay has no DataSet jobs and no pipelined exchanges',
+    'cut-off': 'stop-at or events-max ended the simulation before the job could finish',
     'read-error': 'the storage failed while the event log was opened, read or deleted',
     'snapshot-failure': "a coordinator's snapshot failed",
     'deposed-writer': 'a deposed JobManager wrote further events',
@@ -105,11 +107,21 @@ def check_release(request: Request, name: str) -> str:
     return match[1] + (match[2] or '.0')
 
 
+def is_cut_off(job: dict[str, Any]) -> bool:
+    """Whether a limit of the simulation has ended the run before the job could have finished."""
+    return (job['cause'] is not None and job['cause']['event'] == 'limit-reached'
+            and job['makespan_ns'] < (job['faultless_makespan_ns'] or math.inf))
+
+
 def replay_one(recoup: pathlib.Path, run: Run, machine: Machine) -> Verdict:
     with tempfile.TemporaryDirectory(prefix='lockstep-') as folder:
         steps = pathlib.Path(folder) / 'steps'
-        simulate(recoup, run, '--steps', str(steps), '--invariants', 'off', '--format', 'json')
-        return machine.replay(steps)
+        answer = simulate(recoup, run, '--steps', str(steps), '--invariants', 'off',
+                          '--format', 'json')
+        verdict = machine.replay(steps)
+    if verdict.kind == 'same' and is_cut_off(json.loads(answer)['job']):
+        return Verdict('unsupported', 'cut-off')
+    return verdict
 
 
 def replay_all(request: Request, machine: Machine) -> list[tuple[Run, Verdict]]:

@@ -8,6 +8,9 @@ type Map = dict[str, Any]
 RECOVERY = 'execution.batch.job-recovery'
 AUTO = 'execution.batch.adaptive.auto-parallelism'
 BUFFER = 'job-event.store.write-buffer'
+DETECTOR = 'slow-task-detector'
+SPECULATIVE = 'execution.batch.speculative'
+SPECULATION_EVERY = 4  # seeds
 WIDTH_MAX = 6
 STAGE_S = 55  # about what a stage takes, so that most faults fall into the job
 
@@ -130,6 +133,26 @@ def make_faults(rng: random.Random, stages: int, workers: int) -> list[Map]:
     return faults
 
 
+def add_speculation(rng: random.Random, scenario: Map) -> None:
+    baseline = f'{DETECTOR}.execution-time.baseline'
+    scenario['config'] |= {
+        f'{SPECULATIVE}.enabled': True,
+        f'{SPECULATIVE}.max-concurrent-executions': rng.choice((1, 2, 2, 2, 3)),
+        f'{SPECULATIVE}.block-slow-node-duration': rng.choice(('0 s', '5 s', '1 min')),
+        f'{DETECTOR}.check-interval': rng.choice(('1 s', '3 s', '10 s')),
+        f'{baseline}-lower-bound': rng.choice(('5 s', '30 s', '1 min')),
+        f'{baseline}-ratio': rng.choice((0.3, 0.5, 0.75)),
+        f'{baseline}-multiplier': rng.choice((1.1, 1.5, 3))}
+    for stage in scenario['job']['stages']:
+        if 'inputs' in stage and rng.random() < 0.2:
+            stage['skewed'] = True
+    if rng.random() < 0.6:
+        scenario['faults'].append({
+            'at': f'{rng.randrange(100)} s', 'slow': 'worker', 'factor': rng.choice((2, 5)),
+            'for': rng.choice(('1 min', '1 h')),
+            'target': rng.randrange(scenario['cluster']['workers'])})
+
+
 def generate(seed: int, release: str) -> Map:
     """The scenario of a seed, for a release such as 1.20.6."""
     rng = random.Random(seed)
@@ -137,9 +160,12 @@ def generate(seed: int, release: str) -> Map:
     for _ in range(rng.randint(2, 6)):
         stages.append(make_stage(rng, stages))
     workers = rng.randint(2, 4)
-    return {'version': 1, 'name': f'generated-{seed}', 'seed': seed, 'flink-release': release,
-            'job': {'stages': stages},
-            'cluster': {'workers': workers, 'slots': rng.randint(1, 4), 'restart': '20 s'},
-            'storage': make_storage(rng),
-            'config': make_config(rng),
-            'faults': make_faults(rng, len(stages), workers)}
+    scenario = {'version': 1, 'name': f'generated-{seed}', 'seed': seed, 'flink-release': release,
+                'job': {'stages': stages},
+                'cluster': {'workers': workers, 'slots': rng.randint(1, 4), 'restart': '20 s'},
+                'storage': make_storage(rng),
+                'config': make_config(rng),
+                'faults': make_faults(rng, len(stages), workers)}
+    if seed % SPECULATION_EVERY == 0:
+        add_speculation(rng, scenario)
+    return scenario

@@ -9,11 +9,22 @@ import org.apache.flink.runtime.executiongraph.Execution;
 import org.apache.flink.runtime.io.network.partition.ResultPartitionID;
 import org.apache.flink.runtime.jobmaster.slotpool.SingleLogicalSlot;
 
-/** An attempt of Recoup, and Flink's execution for it. */
+/**
+ * An attempt of Recoup, and Flink's execution for it. An attempt and its speculative copies share
+ * their splits, and the list of rivals has them all.
+ */
 record Attempt(int stage, int worker, Execution execution, SingleLogicalSlot slot,
-        List<ResultPartitionID> outputs, BitSet splits) {
-    Attempt(int stage, int worker, Execution execution, SingleLogicalSlot slot) {
-        this(stage, worker, execution, slot, new ArrayList<>(), new BitSet());
+               List<ResultPartitionID> outputs, BitSet splits, List<Attempt> rivals)
+{
+    /** The original is null unless this is a copy. */
+    static Attempt of(Step step, Execution execution, SingleLogicalSlot slot, Attempt original)
+    {
+        Attempt attempt =
+            new Attempt(step.index("stage"), step.index("worker"), execution, slot,
+                        new ArrayList<>(), original != null ? original.splits : new BitSet(),
+                        original != null ? original.rivals : new ArrayList<>());
+        attempt.rivals.add(attempt);
+        return attempt;
     }
 
     int subtask() {

@@ -15,6 +15,9 @@ final class Causes {
     private Causes() {}
 
     static Difference explain(Difference difference, ExecutionGraph graph, boolean isRecovering) {
+        if (!difference.knownCause().isEmpty()) {
+            return difference;
+        }
         Optional<Throwable> failure = ownFailure(graph);
         if (hasForgottenStages(graph)) {
             return new Difference(difference, "repeated-event");

@@ -8,7 +8,7 @@ final class Difference extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     /** What was decided. */
-    enum Topic { SCHEDULING, FAILURES, LOG, RECOVERY, OUTPUT, END }
+    enum Topic { SCHEDULING, FAILURES, LOG, RECOVERY, OUTPUT, SPECULATION, END }
 
     private final Topic topic;
     private String knownCause = "";

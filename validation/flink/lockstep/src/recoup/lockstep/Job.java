@@ -112,6 +112,7 @@ final class Job {
         boolean hasInputs = inputs.stream().anyMatch(input -> input.index("stage") == index);
         int capacity = stage.index("capacity");
         vertex.setInvokableClass(BatchTask.class);
+        vertex.setSupportsConcurrentExecutionAttempts(stage.flag("copies"));
         vertex.setSlotSharingGroup(new SlotSharingGroup());
         if (!stage.flag("auto") && !(createsStagesLate && hasInputs)) {
             vertex.setParallelism(capacity);

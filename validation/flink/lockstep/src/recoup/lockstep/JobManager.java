@@ -19,7 +19,6 @@ import org.apache.flink.configuration.BatchExecutionOptions;
 import org.apache.flink.runtime.JobException;
 import org.apache.flink.runtime.accumulators.AccumulatorRegistry;
 import org.apache.flink.runtime.blob.VoidBlobWriter;
-import org.apache.flink.runtime.blocklist.BlocklistOperations;
 import org.apache.flink.runtime.checkpoint.CheckpointsCleaner;
 import org.apache.flink.runtime.checkpoint.StandaloneCheckpointRecoveryFactory;
 import org.apache.flink.runtime.clusterframework.types.ResourceID;
@@ -71,6 +70,7 @@ final class JobManager {
     private final Set<Execution> cancelled = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Map<Execution, LogicalSlot> withheld = new IdentityHashMap<>();
     private final Restarts restarts = new Restarts();
+    private final Speculation speculation;
     private final Reports reports;
     private final EventLog log;
     private final JobMasterPartitionTracker tracker;
@@ -80,6 +80,7 @@ final class JobManager {
     JobManager(Job job, Script script, TaskManagers taskManagers, EventLog log) throws Exception {
         this.job = job;
         this.log = log;
+        speculation = new Speculation(script);
         long uptimeNs = script.all("recovery").get(0).number("uptime");
         Clock clock = new VirtualClock(script, uptimeNs > 0 ? uptimeNs : Long.MAX_VALUE / 4);
         var shuffle = new NettyShuffleMaster(new ShuffleMasterContextImpl(job.config(), error -> {
@@ -94,26 +95,37 @@ final class JobManager {
 
     private AdaptiveBatchScheduler createScheduler(ShuffleMaster<?> shuffle, Clock clock)
             throws Exception {
-        ComponentMainThreadExecutor mainThread = Reflection.stub(ComponentMainThreadExecutor.class,
-                Map.of("assertRunningInMainThread", arguments -> null, "execute", arguments -> {
-                    main.execute((Runnable) arguments[0]);
-                    return null;
-                }));
+        ComponentMainThreadExecutor mainThread =
+            Reflection.stub(ComponentMainThreadExecutor.class,
+                            Map.of("assertRunningInMainThread",
+                                   arguments
+                                   -> null,
+                                   "execute",
+                                   arguments
+                                   -> {
+                                       main.execute((Runnable)arguments[0]);
+                                       return null;
+                                   },
+                                   "schedule",
+                                   arguments -> {
+                                       speculation.schedule((Runnable)arguments[0]);
+                                       return null;
+                                   }));
         ExecutionSlotAllocatorFactory slots = Reflection.stub(ExecutionSlotAllocatorFactory.class,
                 Map.of("createInstance", arguments -> slotAllocator()));
         JobStatusListener listener = Reflection.stub(JobStatusListener.class,
                 Map.of("jobStatusChanges", arguments -> null));
         // The first candidate of a type is taken, so the order of the executors matters.
-        return (AdaptiveBatchScheduler) Reflection.call(AdaptiveBatchSchedulerFactory.class,
-                "createScheduler", main, restarts.executor(), mainThread,
-                NOPLogger.NOP_LOGGER, job.graph(), new ExecutionConfig(), job.config(),
-                getClass().getClassLoader(), new StandaloneCheckpointRecoveryFactory(),
-                new CheckpointsCleaner(), Release.timeout(Duration.ofDays(1)),
-                VoidBlobWriter.getInstance(),
-                UnregisteredMetricGroups.createUnregisteredJobManagerJobMetricGroup(), shuffle,
-                tracker, new DefaultExecutionDeploymentTracker(), 0L, listener, List.of(),
-                Reflection.stub(BlocklistOperations.class, Map.of()), new Operations(), slots,
-                restartStrategy(clock), decider(), recoveryHandler(clock));
+        return (AdaptiveBatchScheduler)Reflection.call(
+            AdaptiveBatchSchedulerFactory.class, "createScheduler", main, restarts.executor(),
+            mainThread, NOPLogger.NOP_LOGGER, job.graph(), new ExecutionConfig(), job.config(),
+            getClass().getClassLoader(), new StandaloneCheckpointRecoveryFactory(),
+            new CheckpointsCleaner(), Release.timeout(Duration.ofDays(1)),
+            VoidBlobWriter.getInstance(),
+            UnregisteredMetricGroups.createUnregisteredJobManagerJobMetricGroup(), shuffle, tracker,
+            new DefaultExecutionDeploymentTracker(), 0L, listener, List.of(),
+            speculation.operations(), new Operations(), slots, restartStrategy(clock), decider(),
+            recoveryHandler(clock));
     }
 
     private RestartBackoffTimeStrategy restartStrategy(Clock clock) throws Exception {
@@ -177,6 +189,11 @@ final class JobManager {
         return restarts;
     }
 
+    Speculation speculation()
+    {
+        return speculation;
+    }
+
     EventLog log() {
         return log;
     }
@@ -192,7 +209,12 @@ final class JobManager {
 
     /** What Flink does with a subtask, in the words of the steps. */
     String state(ExecutionVertex subtask) {
-        Execution execution = subtask.getCurrentExecutionAttempt();
+        Execution execution = subtask.getCurrentExecutions()
+                                  .stream()
+                                  .filter(one -> one.getState() == ExecutionState.SCHEDULED)
+                                  .filter(withheld::containsKey)
+                                  .findFirst()
+                                  .orElse(subtask.getCurrentExecutionAttempt());
         if (cancelled.contains(execution)) {
             return "restarting";
         }
@@ -202,6 +224,17 @@ final class JobManager {
             case DEPLOYING, INITIALIZING, RUNNING -> "active";
             default -> execution.getState().name().toLowerCase(Locale.ROOT);
         };
+    }
+
+    /** An execution of the subtask that waits for a slot, or null. */
+    Execution waiting(ExecutionVertex subtask)
+    {
+        return subtask.getCurrentExecutions()
+            .stream()
+            .filter(one -> requests.containsKey(one.getAttemptId()))
+            .filter(one -> !withheld.containsKey(one))
+            .findFirst()
+            .orElse(null);
     }
 
     /** Answers the slot request of an execution. */

@@ -27,6 +27,7 @@ final class Leadership {
     private final Readers readers;
     private final Map<Attempt, Long> cancellations = new IdentityHashMap<>(); // confirmed when
     private long pausedUntilNs = -1;
+    private long lastStepNs;
     private boolean hasScheduled;
     private boolean isStopping;
     private boolean isSuspended;
@@ -46,6 +47,7 @@ final class Leadership {
     void advance() throws FlinkException {
         long nowNs = script.nowNs();
         flink.log().flushUntil(nowNs - 1);
+        detectUntil(nowNs - 1);
         readers.requestUntil(nowNs);
         if (nowNs > pausedUntilNs) {
             flink.reports().expireUntil(nowNs - 1);
@@ -53,9 +55,24 @@ final class Leadership {
         flink.settle();
     }
 
+    /** Recoup simulates only the checks that can change something, and Flink makes them all. */
+    private void detectUntil(long timeNs)
+    {
+        if (isStopping || isSuspended || timeNs < lastStepNs) {
+            return;
+        }
+        while (flink.speculation().checkUntil(timeNs, flink.scheduler().getExecutionGraph())) {
+            flink.settle();
+            flink.speculation().compareBlocks();
+        }
+        flink.speculation().compareBlocks();
+    }
+
     void take(Step step) throws Exception {
+        lastStepNs = step.timeNs();
         switch (step.kind()) {
             case "parallelism", "state", "pool" -> recoup.update(step);
+            case "detector-start", "block", "copy" -> flink.speculation().take(step);
             case "event", "event-length", "write", "written", "log-stopped" ->
                     flink.log().expect(step);
             case "restart" -> flink.restarts().expect(step);
@@ -87,6 +104,9 @@ final class Leadership {
                     flink.scheduler().handleGlobalFailure(new FlinkException("a global failure"));
             case "cancels-confirmed" -> confirmCancellations();
             case "restart-timer" -> flink.restarts().runUntil(step.timeNs());
+            case "slow-check" ->
+                flink.speculation().checkUntil(step.timeNs(),
+                                               flink.scheduler().getExecutionGraph());
             case "pause" -> pausedUntilNs = step.number("until");
             case "suspended-first" -> isSuspended = true;
             case "stop" -> {
@@ -99,6 +119,9 @@ final class Leadership {
 
     private void takeForAttempt(Step step) throws FlinkException {
         Attempt attempt = taskManagers.attempt(step);
+        if (step.kind().equals("fail") || step.kind().equals("slot-lost")) {
+            requireNoWaitingCopy(attempt);
+        }
         switch (step.kind()) {
             case "slot" -> deploy(step);
             case "run" -> run(attempt);
@@ -106,16 +129,50 @@ final class Leadership {
                 readers.add(attempt, step);
                 readers.requestUntil(step.timeNs());
             }
-            case "finish" -> {
-                requireState(attempt.stage(), attempt.execution().getVertex(), "active");
-                flink.report(attempt, ExecutionState.FINISHED, null, taskManagers.produce(step));
-            }
+            case "finish" -> finish(attempt, step);
             case "fail" -> flink.fail(attempt);
+            case "fail-alone" -> {
+                flink.restarts().expectNoRestart();
+                flink.fail(attempt);
+            }
             case "miss" ->
                     flink.report(attempt, ExecutionState.FAILED, missing(attempt, step), null);
             case "slot-lost" -> attempt.slot().release(new IOException("the TaskManager is lost"));
-            case "cancel" -> cancellations.put(attempt, step.number("confirmed"));
+            case "cancel" ->
+                attempt.rivals().forEach(
+                    rival -> cancellations.put(rival, step.number("confirmed")));
             default -> throw new IllegalArgumentException("unknown step: " + step.kind());
+        }
+    }
+
+    private void requireNoWaitingCopy(Attempt failing)
+    {
+        ExecutionVertex subtask = failing.execution().getVertex();
+        if (flink.waiting(subtask) != null) {
+            throw new Difference(new Difference(Topic.SPECULATION,
+                                                job.name(failing.stage(), failing.subtask()),
+                                                "continues with its copy", "restarts"),
+                                 "waiting-copy");
+        }
+    }
+
+    private void finish(Attempt winner, Step step) throws FlinkException
+    {
+        requireState(winner.stage(), winner.execution().getVertex(), "active");
+        if (winner.execution().getVertex().getCurrentExecutions().size() > 1) {
+            taskManagers.noteLoser(winner);
+        }
+        if (winner.rivals().size() > 1) {
+            Difference.require(Topic.SPECULATION, "the attempt that finishes first",
+                               winner.execution().getState(), ExecutionState.RUNNING);
+            readers.requestAll(winner);
+        }
+        flink.report(winner, ExecutionState.FINISHED, null, taskManagers.produce(step));
+        flink.speculation().finished(winner.execution());
+        for (Attempt loser : winner.rivals()) {
+            if (loser.is(ExecutionState.CANCELING)) {
+                flink.report(loser, ExecutionState.CANCELED, null, null);
+            }
         }
     }
 
@@ -133,12 +190,18 @@ final class Leadership {
                     "not created", "ready");
         }
         ExecutionVertex subtask = vertex.getTaskVertices()[step.index("subtask")];
-        requireState(stage, subtask, "ready");
-        Execution execution = subtask.getCurrentExecutionAttempt();
+        requireState(stage, subtask, step.flag("copy") ? "active" : "ready");
+        Execution execution = flink.waiting(subtask);
+        if (execution == null) {
+            throw new Difference(Topic.SPECULATION,
+                                 "a copy of " + job.name(stage, step.index("subtask")),
+                                 "is not requested", "gets a slot");
+        }
         if (step.flag("lacks-input")) {
             flink.withhold(execution, taskManagers.assign(step, execution));
         } else {
             flink.offer(execution, taskManagers.assign(step, execution));
+            flink.speculation().deployed(execution, step.number("weight"));
         }
     }
 
@@ -192,6 +255,7 @@ final class Leadership {
             return;
         }
         recoup.compareSubtasks(flink, !hasScheduled);
+        flink.speculation().compareCopies(job, flink);
         taskManagers.compare(hasScheduled ? Topic.FAILURES : Topic.RECOVERY);
         recoup.compareSplits(flink, readers);
         flink.log().compareEvents();

@@ -8,6 +8,7 @@ import org.apache.flink.configuration.JobEventStoreOptions;
 import org.apache.flink.configuration.JobManagerOptions;
 import org.apache.flink.configuration.MemorySize;
 import org.apache.flink.configuration.RestartStrategyOptions;
+import org.apache.flink.configuration.SlowTaskDetectorOptions;
 
 /** Flink's configuration for a run. */
 final class Options {
@@ -18,6 +19,7 @@ final class Options {
         addRecovery(config, script.all("recovery").get(0));
         addRestartStrategy(config, script.all("restart-strategy").get(0));
         addParallelism(config, script.all("auto-parallelism").get(0));
+        script.all("speculation").forEach(step -> addSpeculation(config, step));
         return config;
     }
 
@@ -67,6 +69,20 @@ final class Options {
             config.set(BatchExecutionOptions.ADAPTIVE_AUTO_PARALLELISM_DEFAULT_SOURCE_PARALLELISM,
                     step.index("sources"));
         }
+    }
+
+    private static void addSpeculation(Configuration config, Step step)
+    {
+        config.set(BatchExecutionOptions.SPECULATIVE_ENABLED, true);
+        config.set(BatchExecutionOptions.SPECULATIVE_MAX_CONCURRENT_EXECUTIONS,
+                   step.index("attempts"));
+        config.set(BatchExecutionOptions.BLOCK_SLOW_NODE_DURATION, time(step, "block"));
+        config.set(SlowTaskDetectorOptions.EXECUTION_TIME_BASELINE_LOWER_BOUND,
+                   time(step, "lower-bound"));
+        config.set(SlowTaskDetectorOptions.EXECUTION_TIME_BASELINE_RATIO,
+                   step.number("ratio") / 1e9);
+        config.set(SlowTaskDetectorOptions.EXECUTION_TIME_BASELINE_MULTIPLIER,
+                   step.number("multiplier") / 1e9);
     }
 
     private static Duration time(Step step, String key) {

@@ -32,9 +32,19 @@ final class Readers {
     void requestUntil(long timeNs) throws FlinkException {
         while (!due.isEmpty() && due.peek().nextNs() <= timeNs) {
             Range range = due.poll();
-            if (range.left() > 0 && range.reader.is(ExecutionState.RUNNING)) {
+            if (range.left() > 0 && range.runner() != null) {
                 request(range);
                 due.add(range);
+            }
+        }
+    }
+
+    /** A copy that wins has read all splits of its subtask, sooner than the first attempt would. */
+    void requestAll(Attempt winner) throws FlinkException
+    {
+        for (Range range : open) {
+            while (range.reader.rivals() == winner.rivals() && range.left() > 0) {
+                request(range);
             }
         }
     }
@@ -48,7 +58,7 @@ final class Readers {
                     "assigned already", "free for subtask " + range.reader.subtask());
         }
         enumerator.offer(split);
-        flink.send(range.reader, new RequestSplitEvent());
+        flink.send(range.runner(), new RequestSplitEvent());
         flink.settle();
         if (!enumerator.has(split)) {
             range.reader.splits().set(split);
@@ -57,8 +67,13 @@ final class Readers {
 
     /** The splits that Recoup has set aside for a reader, and Flink still has in its pool. */
     int reserved(int stage) {
-        open.removeIf(range -> range.left() == 0 || range.reader.execution()
-                != range.reader.execution().getVertex().getCurrentExecutionAttempt());
+        open.removeIf(
+            range
+            -> range.left() == 0 ||
+                   range.reader.rivals()
+                       .stream()
+                       .map(Attempt::execution)
+                       .noneMatch(one -> one.getVertex().getCurrentExecutions().contains(one)));
         return open.stream().filter(range -> range.reader.stage() == stage)
                 .mapToInt(Range::left).sum();
     }
@@ -77,6 +92,16 @@ final class Readers {
             count = step.index("count");
             fromNs = step.number("from");
             lastsNs = step.number("until") - fromNs;
+        }
+
+        /** A running attempt that can ask for the splits, or null. */
+        Attempt runner()
+        {
+            return reader.rivals()
+                .stream()
+                .filter(one -> one.is(ExecutionState.RUNNING))
+                .findFirst()
+                .orElse(null);
         }
 
         int left() {

@@ -19,6 +19,7 @@ final class Restarts {
     private final List<Step> recoup = new ArrayList<>();
     private final List<Timer> timers = new ArrayList<>();
     private boolean isRefused;
+    private boolean isLocal;
 
     private record Planned(Runnable restart, long delayNs) {}
 
@@ -33,12 +34,19 @@ final class Restarts {
         }));
     }
 
+    /** The next decision is about an attempt whose subtask has another, so it plans nothing. */
+    void expectNoRestart()
+    {
+        isLocal = true;
+    }
+
     void expect(Step decision) {
-        if (decision.flag("allowed")) {
-            recoup.add(decision);
-        } else {
+        if (!decision.flag("allowed")) {
             isRefused = true;
+        } else if (!isLocal) {
+            recoup.add(decision);
         }
+        isLocal = false;
     }
 
     void compare(JobStatus status) {

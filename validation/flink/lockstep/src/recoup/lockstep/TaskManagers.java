@@ -18,6 +18,7 @@ import org.apache.flink.runtime.executiongraph.IOMetrics;
 import org.apache.flink.runtime.executiongraph.ResultPartitionBytes;
 import org.apache.flink.runtime.io.network.partition.ResultPartitionID;
 import org.apache.flink.runtime.jobgraph.IntermediateResultPartitionID;
+import org.apache.flink.runtime.jobgraph.JobVertexID;
 import org.apache.flink.runtime.jobmanager.scheduler.Locality;
 import org.apache.flink.runtime.jobmanager.slots.TaskManagerGateway;
 import org.apache.flink.runtime.jobmaster.LogicalSlot;
@@ -25,6 +26,7 @@ import org.apache.flink.runtime.jobmaster.SlotContext;
 import org.apache.flink.runtime.jobmaster.SlotRequestId;
 import org.apache.flink.runtime.jobmaster.slotpool.SingleLogicalSlot;
 import org.apache.flink.runtime.messages.Acknowledge;
+import org.apache.flink.runtime.scheduler.strategy.ExecutionVertexID;
 import org.apache.flink.runtime.shuffle.DefaultPartitionWithMetrics;
 import org.apache.flink.runtime.shuffle.DefaultShuffleMetrics;
 import org.apache.flink.runtime.shuffle.PartitionWithMetrics;
@@ -38,11 +40,13 @@ final class TaskManagers {
     private final Job job;
     private final Step names;
     private final Map<Integer, Attempt> attempts = new HashMap<>(); // by Recoup's number
+    private final Map<ExecutionVertexID, Attempt> latest = new HashMap<>();
     private final Map<Integer, TaskManagerLocation> locations = new HashMap<>();
     private final Map<ResultPartitionID, Held> held = new HashMap<>();
     private final Set<Integer> heldInRecoup = new HashSet<>();
     private final Set<Integer> dropped = new HashSet<>();
     private final Set<Integer> changed = new TreeSet<>(); // since the last comparison
+    private final Set<JobVertexID> readByLosers = new HashSet<>();
     private int firstOwn; // the first attempt of the present JobManager
     private int firstCompared;
 
@@ -60,6 +64,13 @@ final class TaskManagers {
     /** A failed recovery deletes the log, so nothing will ask for the earlier partitions again. */
     void recoveryFails() {
         firstCompared = attempts.size();
+    }
+
+    /** Flink is about to cancel another execution of the winner's subtask. */
+    void noteLoser(Attempt winner)
+    {
+        winner.execution().getVertex().getJobVertex().getInputs().forEach(
+            input -> readByLosers.add(input.getProducer().getJobVertexId()));
     }
 
     Attempt attempt(Step step) {
@@ -88,8 +99,11 @@ final class TaskManagers {
                 "getAllocationId", arguments -> allocation));
         var slot = new SingleLogicalSlot(new SlotRequestId(), context, Locality.UNKNOWN,
                 returned -> { });
-        attempts.put(step.index("attempt"),
-                new Attempt(step.index("stage"), step.index("worker"), execution, slot));
+        Attempt attempt =
+            Attempt.of(step, execution, slot,
+                       step.flag("copy") ? latest.get(execution.getVertex().getID()) : null);
+        attempts.put(step.index("attempt"), attempt);
+        latest.put(execution.getVertex().getID(), attempt);
         return slot;
     }
 
@@ -97,14 +111,19 @@ final class TaskManagers {
     TaskManagerLocation location(int worker) {
         return locations.computeIfAbsent(worker, key -> {
             InetAddress address = InetAddress.getLoopbackAddress();
-            String number = Integer.toString(worker);
-            String id = "0".repeat(Math.max(0, names.index("id") - number.length())) + number;
             var host = new TaskManagerLocation.DefaultHostNameSupplier(address);
             // With these names, it asks no name server.
             Reflection.set(host, "hostName", "h".repeat(names.index("host")));
             Reflection.set(host, "fqdnHostName", "h".repeat(names.index("host")));
-            return new TaskManagerLocation(new ResourceID(id), address, 1, host, new String(id));
+            return new TaskManagerLocation(new ResourceID(id(worker)), address, 1, host,
+                                           id(worker / Math.max(1, names.index("per-node"))));
         });
+    }
+
+    private String id(int number)
+    {
+        String digits = Integer.toString(number);
+        return "0".repeat(Math.max(0, names.index("id") - digits.length())) + digits;
     }
 
     /** The gateway through which the partition tracker releases partitions. */
@@ -190,9 +209,12 @@ final class TaskManagers {
             boolean isKeptOnPurpose = isHeld && attempt.outputs().size() > 1 && number < firstOwn;
             if (!attempt.outputs().isEmpty() && !isKeptOnPurpose && number >= firstCompared
                     && attempt.outputs().stream().noneMatch(output -> holds(output) == isHeld)) {
-                throw new Difference(topic,
-                        "the partition of " + job.name(attempt.stage(), attempt.subtask()),
-                        isHeld ? "released" : "kept", isHeld ? "kept" : "released");
+                Difference difference = new Difference(
+                    topic, "the partition of " + job.name(attempt.stage(), attempt.subtask()),
+                    isHeld ? "released" : "kept", isHeld ? "kept" : "released");
+                throw !isHeld && readByLosers.contains(Job.vertexId(attempt.stage()))
+                    ? new Difference(difference, "kept-inputs")
+                    : difference;
             }
         }
         changed.clear();
