@@ -92,28 +92,21 @@ const OUTCOMES = {finished: 'finishes', failed: 'fails', hung: 'hangs',
 
 // One check of the detector can start hundreds of copies.
 const EVENTS_SHOWN = 4;
-const joinEvents = (texts) =>
-    texts.slice(0, EVENTS_SHOWN).join(' ') +
-    (texts.length > EVENTS_SHOWN ? ` And ${texts.length - EVENTS_SHOWN} more.` : '');
+const joinEvents = (texts) => texts.slice(0, EVENTS_SHOWN).join(' ') +
+  (texts.length > EVENTS_SHOWN ? ` And ${texts.length - EVENTS_SHOWN} more.` : '');
 
 // The start of each copy, and each change of a block.
-function speculationEvents(run)
-{
-    const words = {blocked : 'is blocked as slow', unblocked : 'is no longer blocked'};
-    const list =
-        run.marks.filter(([ name, , at ]) => name in words && at <= run.end)
-            .map(([ name, worker, at ]) => ({at, text : `TaskManager ${worker} ${words[name]}.`}));
-    for (let i = 0; i < run.attempts.length; i += ATTEMPT) {
-        const [worker, , stage, subtask, , lost, at, , copy] = run.attempts.slice(i, i + ATTEMPT);
-        if (!copy)
-            continue;
-        list.push({
-            at,
-            text : `${run.stages[stage]}[${subtask}] gets a copy on TaskManager ${worker}, ` +
-                       `which ${lost ? 'loses' : 'wins'}.`
-        });
-    }
-    return list;
+function speculationEvents(run) {
+  const words = {blocked: 'is blocked as slow', unblocked: 'is no longer blocked'};
+  const list = run.marks.filter(([name, , at]) => name in words && at <= run.end)
+    .map(([name, worker, at]) => ({at, text: `TaskManager ${worker} ${words[name]}.`}));
+  for (let i = 0; i < run.attempts.length; i += ATTEMPT) {
+    const [worker, , stage, subtask, , lost, at, , copy] = run.attempts.slice(i, i + ATTEMPT);
+    if (!copy) continue;
+    list.push({at, text: `${run.stages[stage]}[${subtask}] gets a copy on TaskManager ${worker}, ` +
+      `which ${lost ? 'loses' : 'wins'}.`});
+  }
+  return list;
 }
 
 // The events at which the buttons stop, in order.
@@ -129,9 +122,8 @@ function decisions(run) {
        text: `The job hangs until the simulation ends at ${duration(job.makespan_ns)}.`});
   list.sort((a, b) => a.at - b.at);
   // The buttons step by time, so events of one moment share a stop.
-  return [...new Set(list.map(({at}) => at)) ].map(
-      (at) =>
-          ({at, text : joinEvents(list.filter((event) => event.at === at).map(({text}) => text))}));
+  return [...new Set(list.map(({at}) => at))].map((at) =>
+    ({at, text: joinEvents(list.filter((event) => event.at === at).map(({text}) => text))}));
 }
 
 function shell(word) {
@@ -286,15 +278,14 @@ function drawMaster(c, run, view, now) {
 function drawSlots(c, run, view, now) {
   const tall = view.slotsHeight / (run.workers * run.slots);
   // Lost work is drawn last, so that it stays visible however thin the rows are.
-  const fills = [ colour('--kept'), colour('--rerun'), hatch(c), colour('--c0'), colour('--c3') ];
+  const fills = [colour('--kept'), colour('--rerun'), hatch(c), colour('--c0'), colour('--c3')];
   for (let kind = 0; kind < fills.length; kind++) {
     c.fillStyle = fills[kind];
     for (let i = 0; i < run.attempts.length; i += ATTEMPT) {
       const [worker, slot, , , number, lost, from, length, copy] =
         run.attempts.slice(i, i + ATTEMPT);
       const own = copy ? (lost ? 4 : 3) : lost ? 2 : number > 0 ? 1 : 0;
-      if (own !== kind || from > now)
-          continue;
+      if (own !== kind || from > now) continue;
       const wide = view.x(Math.min(from + length, now)) - view.x(from);
       c.fillRect(view.x(from), view.slots + (worker * run.slots + slot) * tall,
                  Math.max(wide - (wide > 3 ? .6 : 0), .7), Math.max(tall - (tall > 3 ? 1 : 0), .7));
@@ -302,20 +293,18 @@ function drawSlots(c, run, view, now) {
   }
 }
 
-const slowdowns = (run) => run.marks.filter(([ name ]) => name === 'slow');
+const slowdowns = (run) => run.marks.filter(([name]) => name === 'slow');
 
 // Frames the slots of each slow TaskManager for as long as it is slow.
-function drawSlowdowns(c, run, view, now)
-{
-    const tall = view.slotsHeight / run.workers;
-    c.strokeStyle = colour('--ink');
-    c.lineWidth = 1.5;
-    for (const [, worker, from, until] of slowdowns(run).filter(([, , from ]) => from <= now)) {
-        const to = Math.min(until, now, run.end);
-        c.strokeRect(view.x(from), view.slots + worker * tall - .5, view.x(to) - view.x(from),
-                     tall);
-    }
-    c.lineWidth = 1;
+function drawSlowdowns(c, run, view, now) {
+  const tall = view.slotsHeight / run.workers;
+  c.strokeStyle = colour('--ink');
+  c.lineWidth = 1.5;
+  for (const [, worker, from, until] of slowdowns(run).filter(([, , from]) => from <= now)) {
+    const to = Math.min(until, now, run.end);
+    c.strokeRect(view.x(from), view.slots + worker * tall - .5, view.x(to) - view.x(from), tall);
+  }
+  c.lineWidth = 1;
 }
 
 function drawHang(c, run, view, now) {
@@ -394,10 +383,9 @@ function describe(canvas, run, shown, event) {
     const [worker, slot, stage, subtask, number, lost, from, length, copy] =
       run.attempts.slice(i, i + ATTEMPT);
     if (worker * run.slots + slot === row && from <= at && at < from + length) {
-        return `${run.stages[stage]}[${subtask}], attempt ${number}, ran for ${
-                   duration(length)} on ` +
-               `TaskManager ${worker}.` + (copy ? ` A copy that ${lost ? 'lost' : 'won'}.` : '') +
-               (lost ? ` Lost: ${run.causes[lost - 1][1]}.` : '');
+      return `${run.stages[stage]}[${subtask}], attempt ${number}, ran for ${duration(length)} on ` +
+        `TaskManager ${worker}.` + (copy ? ` A copy that ${lost ? 'lost' : 'won'}.` : '') +
+        (lost ? ` Lost: ${run.causes[lost - 1][1]}.` : '');
     }
   }
   return '';
@@ -538,19 +526,14 @@ function numbers() {
 }
 
 // Counts the copies below each timeline, and shows the parts of the legend that the runs need.
-function speculation()
-{
-    const runs = Object.values(state.runs);
-    const isNeeded = {
-        '.of-copies' : runs.some((run) => run.copies.length > 0),
-        '.of-slowdowns' : runs.some((run) => slowdowns(run).length > 0)
-    };
-    for (const name of ['today', 'changed'])
-        listItems(`${name}-copies`, state.runs[name].copies);
-    for (const [selector, isShown] of Object.entries(isNeeded)) {
-        for (const item of document.querySelectorAll(selector))
-            item.hidden = !isShown;
-    }
+function speculation() {
+  const runs = Object.values(state.runs);
+  const isNeeded = {'.of-copies': runs.some((run) => run.copies.length > 0),
+    '.of-slowdowns': runs.some((run) => slowdowns(run).length > 0)};
+  for (const name of ['today', 'changed']) listItems(`${name}-copies`, state.runs[name].copies);
+  for (const [selector, isShown] of Object.entries(isNeeded)) {
+    for (const item of document.querySelectorAll(selector)) item.hidden = !isShown;
+  }
 }
 
 function outcome(job) {

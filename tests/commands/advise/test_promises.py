@@ -142,7 +142,7 @@ class Consent(Advising):
         self.start(SAFE | {RECOVERY: 'false', 'restart-strategy.type': 'exponential-delay'},
                    config='[config.yaml, job.sql]', profile='flink-2.3')
         self.user.write('job.yaml', re.sub(
-            r'(?m)^ +- \{name: write.*\n',
+            r'(?s) +- \{name: write.*?inputs: \[read\].*?\}\n',
             r'\g<0>    - {name: commit, parallelism: 6, duration: 1 s, inputs: [write]}\n',
             self.user.read('job.yaml')))
         self.user.write('job.sql', TRANSACTIONS)

@@ -303,6 +303,8 @@ class Recommend(Job):
         self.assert_is_current('../job.db')
         (root / 'job.sql').write_text(SCRIPT.replace(*TRUNCATE[1:]))
         self.assert_is_withheld('../job.db')
+        self.assert_is_withheld('copy.db')
+        (root / 'job.yaml').unlink()
         self.assert_is_current('copy.db')
 
     def test_a_file_that_an_axis_names(self):

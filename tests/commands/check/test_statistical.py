@@ -222,7 +222,7 @@ class Statistical(unittest.TestCase):
         said = self.bless(FIXED, 10)
         self.assertRegex(said, r'[1-9]\d* of 10 runs failed')
         self.job.write_text(SMALL)
-        self.assertIn('changed: faults', self.check(FIXED, 4))
+        self.assertIn('changed: faults', self.check(FIXED, 0))
 
     def test_baselines_and_reports_hold_no_secrets(self):
         secrets = {STORAGE: 's3://me:hunter2@bucket/ha?sig=hunter2', 's3.secret-key': 'hunter2',

@@ -18,11 +18,11 @@ SIZES = f'''version: 1
 name: sizes
 scenario: job.yaml
 failure: taskmanager-loss
-set: {{restart-strategy.type: fixed-delay, {ATTEMPTS}: 10,
+set: {{restart-strategy.type: fixed-delay, {ATTEMPTS}: 9,
       restart-strategy.fixed-delay.delay: 5 s}}
 axes:
   - {{path: cluster.workers, values: [1, 2, 3, 4]}}
-  - {{path: {ATTEMPTS}, values: [10, 30]}}
+  - {{path: {ATTEMPTS}, values: [9, 30]}}
 replications: 100
 '''
 SIZES_JOB = '''version: 1

@@ -14,15 +14,12 @@ import org.apache.flink.runtime.jobmaster.slotpool.SingleLogicalSlot;
  * their splits, and the list of rivals has them all.
  */
 record Attempt(int stage, int worker, Execution execution, SingleLogicalSlot slot,
-               List<ResultPartitionID> outputs, BitSet splits, List<Attempt> rivals)
-{
+        List<ResultPartitionID> outputs, BitSet splits, List<Attempt> rivals) {
     /** The original is null unless this is a copy. */
-    static Attempt of(Step step, Execution execution, SingleLogicalSlot slot, Attempt original)
-    {
-        Attempt attempt =
-            new Attempt(step.index("stage"), step.index("worker"), execution, slot,
-                        new ArrayList<>(), original != null ? original.splits : new BitSet(),
-                        original != null ? original.rivals : new ArrayList<>());
+    static Attempt of(Step step, Execution execution, SingleLogicalSlot slot, Attempt original) {
+        Attempt attempt = new Attempt(step.index("stage"), step.index("worker"), execution, slot,
+                new ArrayList<>(), original != null ? original.splits : new BitSet(),
+                original != null ? original.rivals : new ArrayList<>());
         attempt.rivals.add(attempt);
         return attempt;
     }

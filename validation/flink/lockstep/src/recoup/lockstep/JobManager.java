@@ -95,37 +95,29 @@ final class JobManager {
 
     private AdaptiveBatchScheduler createScheduler(ShuffleMaster<?> shuffle, Clock clock)
             throws Exception {
-        ComponentMainThreadExecutor mainThread =
-            Reflection.stub(ComponentMainThreadExecutor.class,
-                            Map.of("assertRunningInMainThread",
-                                   arguments
-                                   -> null,
-                                   "execute",
-                                   arguments
-                                   -> {
-                                       main.execute((Runnable)arguments[0]);
-                                       return null;
-                                   },
-                                   "schedule",
-                                   arguments -> {
-                                       speculation.schedule((Runnable)arguments[0]);
-                                       return null;
-                                   }));
+        ComponentMainThreadExecutor mainThread = Reflection.stub(ComponentMainThreadExecutor.class,
+                Map.of("assertRunningInMainThread", arguments -> null, "execute", arguments -> {
+                    main.execute((Runnable) arguments[0]);
+                    return null;
+                }, "schedule", arguments -> {
+                    speculation.schedule((Runnable) arguments[0]);
+                    return null;
+                }));
         ExecutionSlotAllocatorFactory slots = Reflection.stub(ExecutionSlotAllocatorFactory.class,
                 Map.of("createInstance", arguments -> slotAllocator()));
         JobStatusListener listener = Reflection.stub(JobStatusListener.class,
                 Map.of("jobStatusChanges", arguments -> null));
         // The first candidate of a type is taken, so the order of the executors matters.
-        return (AdaptiveBatchScheduler)Reflection.call(
-            AdaptiveBatchSchedulerFactory.class, "createScheduler", main, restarts.executor(),
-            mainThread, NOPLogger.NOP_LOGGER, job.graph(), new ExecutionConfig(), job.config(),
-            getClass().getClassLoader(), new StandaloneCheckpointRecoveryFactory(),
-            new CheckpointsCleaner(), Release.timeout(Duration.ofDays(1)),
-            VoidBlobWriter.getInstance(),
-            UnregisteredMetricGroups.createUnregisteredJobManagerJobMetricGroup(), shuffle, tracker,
-            new DefaultExecutionDeploymentTracker(), 0L, listener, List.of(),
-            speculation.operations(), new Operations(), slots, restartStrategy(clock), decider(),
-            recoveryHandler(clock));
+        return (AdaptiveBatchScheduler) Reflection.call(AdaptiveBatchSchedulerFactory.class,
+                "createScheduler", main, restarts.executor(), mainThread,
+                NOPLogger.NOP_LOGGER, job.graph(), new ExecutionConfig(), job.config(),
+                getClass().getClassLoader(), new StandaloneCheckpointRecoveryFactory(),
+                new CheckpointsCleaner(), Release.timeout(Duration.ofDays(1)),
+                VoidBlobWriter.getInstance(),
+                UnregisteredMetricGroups.createUnregisteredJobManagerJobMetricGroup(), shuffle,
+                tracker, new DefaultExecutionDeploymentTracker(), 0L, listener, List.of(),
+                speculation.operations(), new Operations(), slots,
+                restartStrategy(clock), decider(), recoveryHandler(clock));
     }
 
     private RestartBackoffTimeStrategy restartStrategy(Clock clock) throws Exception {
@@ -189,8 +181,7 @@ final class JobManager {
         return restarts;
     }
 
-    Speculation speculation()
-    {
+    Speculation speculation() {
         return speculation;
     }
 
@@ -209,12 +200,10 @@ final class JobManager {
 
     /** What Flink does with a subtask, in the words of the steps. */
     String state(ExecutionVertex subtask) {
-        Execution execution = subtask.getCurrentExecutions()
-                                  .stream()
-                                  .filter(one -> one.getState() == ExecutionState.SCHEDULED)
-                                  .filter(withheld::containsKey)
-                                  .findFirst()
-                                  .orElse(subtask.getCurrentExecutionAttempt());
+        Execution execution = subtask.getCurrentExecutions().stream()
+                .filter(one -> one.getState() == ExecutionState.SCHEDULED)
+                .filter(withheld::containsKey).findFirst()
+                .orElse(subtask.getCurrentExecutionAttempt());
         if (cancelled.contains(execution)) {
             return "restarting";
         }
@@ -227,14 +216,10 @@ final class JobManager {
     }
 
     /** An execution of the subtask that waits for a slot, or null. */
-    Execution waiting(ExecutionVertex subtask)
-    {
-        return subtask.getCurrentExecutions()
-            .stream()
-            .filter(one -> requests.containsKey(one.getAttemptId()))
-            .filter(one -> !withheld.containsKey(one))
-            .findFirst()
-            .orElse(null);
+    Execution waiting(ExecutionVertex subtask) {
+        return subtask.getCurrentExecutions().stream()
+                .filter(one -> requests.containsKey(one.getAttemptId()))
+                .filter(one -> !withheld.containsKey(one)).findFirst().orElse(null);
     }
 
     /** Answers the slot request of an execution. */

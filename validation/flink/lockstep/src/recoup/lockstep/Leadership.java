@@ -56,16 +56,24 @@ final class Leadership {
     }
 
     /** Recoup simulates only the checks that can change something, and Flink makes them all. */
-    private void detectUntil(long timeNs)
-    {
+    private void detectUntil(long timeNs) {
         if (isStopping || isSuspended || timeNs < lastStepNs) {
             return;
         }
-        while (flink.speculation().checkUntil(timeNs, flink.scheduler().getExecutionGraph())) {
-            flink.settle();
+        while (checkSlowTasks(timeNs)) {
             flink.speculation().compareBlocks();
         }
         flink.speculation().compareBlocks();
+    }
+
+    /** Returns whether a check was due. */
+    private boolean checkSlowTasks(long timeNs) {
+        boolean isDue =
+                flink.speculation().checkUntil(timeNs, flink.scheduler().getExecutionGraph());
+        if (isDue) {
+            flink.settle();
+        }
+        return isDue;
     }
 
     void take(Step step) throws Exception {
@@ -75,6 +83,7 @@ final class Leadership {
             case "detector-start", "block", "copy" -> flink.speculation().take(step);
             case "event", "event-length", "write", "written", "log-stopped" ->
                     flink.log().expect(step);
+            case "slow-check" -> checkSlowTasks(step.timeNs());
             case "restart" -> flink.restarts().expect(step);
             case "check" -> check(step.text("phase"));
             case "output" -> recoup.compareOutput(flink, taskManagers.attempts(), step);
@@ -104,9 +113,6 @@ final class Leadership {
                     flink.scheduler().handleGlobalFailure(new FlinkException("a global failure"));
             case "cancels-confirmed" -> confirmCancellations();
             case "restart-timer" -> flink.restarts().runUntil(step.timeNs());
-            case "slow-check" ->
-                flink.speculation().checkUntil(step.timeNs(),
-                                               flink.scheduler().getExecutionGraph());
             case "pause" -> pausedUntilNs = step.number("until");
             case "suspended-first" -> isSuspended = true;
             case "stop" -> {
@@ -138,33 +144,29 @@ final class Leadership {
             case "miss" ->
                     flink.report(attempt, ExecutionState.FAILED, missing(attempt, step), null);
             case "slot-lost" -> attempt.slot().release(new IOException("the TaskManager is lost"));
-            case "cancel" ->
-                attempt.rivals().forEach(
-                    rival -> cancellations.put(rival, step.number("confirmed")));
+            case "cancel" -> attempt.rivals()
+                    .forEach(rival -> cancellations.put(rival, step.number("confirmed")));
             default -> throw new IllegalArgumentException("unknown step: " + step.kind());
         }
     }
 
-    private void requireNoWaitingCopy(Attempt failing)
-    {
+    private void requireNoWaitingCopy(Attempt failing) {
         ExecutionVertex subtask = failing.execution().getVertex();
         if (flink.waiting(subtask) != null) {
             throw new Difference(new Difference(Topic.SPECULATION,
-                                                job.name(failing.stage(), failing.subtask()),
-                                                "continues with its copy", "restarts"),
-                                 "waiting-copy");
+                    job.name(failing.stage(), failing.subtask()), "continues with its copy",
+                    "restarts"), "waiting-copy");
         }
     }
 
-    private void finish(Attempt winner, Step step) throws FlinkException
-    {
+    private void finish(Attempt winner, Step step) throws FlinkException {
         requireState(winner.stage(), winner.execution().getVertex(), "active");
         if (winner.execution().getVertex().getCurrentExecutions().size() > 1) {
             taskManagers.noteLoser(winner);
         }
         if (winner.rivals().size() > 1) {
             Difference.require(Topic.SPECULATION, "the attempt that finishes first",
-                               winner.execution().getState(), ExecutionState.RUNNING);
+                    winner.execution().getState(), ExecutionState.RUNNING);
             readers.requestAll(winner);
         }
         flink.report(winner, ExecutionState.FINISHED, null, taskManagers.produce(step));
@@ -194,8 +196,8 @@ final class Leadership {
         Execution execution = flink.waiting(subtask);
         if (execution == null) {
             throw new Difference(Topic.SPECULATION,
-                                 "a copy of " + job.name(stage, step.index("subtask")),
-                                 "is not requested", "gets a slot");
+                    "a copy of " + job.name(stage, step.index("subtask")), "is not requested",
+                    "gets a slot");
         }
         if (step.flag("lacks-input")) {
             flink.withhold(execution, taskManagers.assign(step, execution));

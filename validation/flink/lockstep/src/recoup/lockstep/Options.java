@@ -71,18 +71,17 @@ final class Options {
         }
     }
 
-    private static void addSpeculation(Configuration config, Step step)
-    {
+    private static void addSpeculation(Configuration config, Step step) {
         config.set(BatchExecutionOptions.SPECULATIVE_ENABLED, true);
         config.set(BatchExecutionOptions.SPECULATIVE_MAX_CONCURRENT_EXECUTIONS,
-                   step.index("attempts"));
+                step.index("attempts"));
         config.set(BatchExecutionOptions.BLOCK_SLOW_NODE_DURATION, time(step, "block"));
         config.set(SlowTaskDetectorOptions.EXECUTION_TIME_BASELINE_LOWER_BOUND,
-                   time(step, "lower-bound"));
+                time(step, "lower-bound"));
         config.set(SlowTaskDetectorOptions.EXECUTION_TIME_BASELINE_RATIO,
-                   step.number("ratio") / 1e9);
+                step.number("ratio") / 1e9);
         config.set(SlowTaskDetectorOptions.EXECUTION_TIME_BASELINE_MULTIPLIER,
-                   step.number("multiplier") / 1e9);
+                step.number("multiplier") / 1e9);
     }
 
     private static Duration time(Step step, String key) {

@@ -40,8 +40,7 @@ final class Readers {
     }
 
     /** A copy that wins has read all splits of its subtask, sooner than the first attempt would. */
-    void requestAll(Attempt winner) throws FlinkException
-    {
+    void requestAll(Attempt winner) throws FlinkException {
         for (Range range : open) {
             while (range.reader.rivals() == winner.rivals() && range.left() > 0) {
                 request(range);
@@ -67,13 +66,9 @@ final class Readers {
 
     /** The splits that Recoup has set aside for a reader, and Flink still has in its pool. */
     int reserved(int stage) {
-        open.removeIf(
-            range
-            -> range.left() == 0 ||
-                   range.reader.rivals()
-                       .stream()
-                       .map(Attempt::execution)
-                       .noneMatch(one -> one.getVertex().getCurrentExecutions().contains(one)));
+        open.removeIf(range -> range.left() == 0 || range.reader.rivals().stream()
+                .map(Attempt::execution)
+                .noneMatch(one -> one.getVertex().getCurrentExecutions().contains(one)));
         return open.stream().filter(range -> range.reader.stage() == stage)
                 .mapToInt(Range::left).sum();
     }
@@ -95,13 +90,9 @@ final class Readers {
         }
 
         /** A running attempt that can ask for the splits, or null. */
-        Attempt runner()
-        {
-            return reader.rivals()
-                .stream()
-                .filter(one -> one.is(ExecutionState.RUNNING))
-                .findFirst()
-                .orElse(null);
+        Attempt runner() {
+            return reader.rivals().stream().filter(one -> one.is(ExecutionState.RUNNING))
+                    .findFirst().orElse(null);
         }
 
         int left() {

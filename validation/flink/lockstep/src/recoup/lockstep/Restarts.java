@@ -35,8 +35,7 @@ final class Restarts {
     }
 
     /** The next decision is about an attempt whose subtask has another, so it plans nothing. */
-    void expectNoRestart()
-    {
+    void expectNoRestart() {
         isLocal = true;
     }
 

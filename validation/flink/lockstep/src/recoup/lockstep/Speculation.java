@@ -21,8 +21,7 @@ import recoup.lockstep.Difference.Topic;
  * Runs one JobManager's slow task detector in every interval, and compares the blocks and the
  * copies that wait for a slot with Recoup's.
  */
-final class Speculation
-{
+final class Speculation {
     private final Script script;
     private final BlocklistTracker blocklist;
     private final Map<Execution, Long> deployedNs = new IdentityHashMap<>(); // until they end
@@ -34,52 +33,43 @@ final class Speculation
     private long tickNs = Long.MAX_VALUE; // of the next check
     private boolean hasLostTimer;
 
-    Speculation(Script script) throws Exception
-    {
+    Speculation(Script script) throws Exception {
         this.script = script;
-        blocklist = (BlocklistTracker)Reflection.create(
-            Class.forName("org.apache.flink.runtime.blocklist.DefaultBlocklistTracker"));
+        blocklist = (BlocklistTracker) Reflection.create(
+                Class.forName("org.apache.flink.runtime.blocklist.DefaultBlocklistTracker"));
     }
 
     /** Takes the task that the detector gives to the main thread's timer. */
-    void schedule(Runnable task)
-    {
+    void schedule(Runnable task) {
         check = task;
     }
 
     /** Flink computes the end of a block from the system's clock. */
-    BlocklistOperations operations()
-    {
+    BlocklistOperations operations() {
         return Reflection.stub(BlocklistOperations.class, Map.of("addNewBlockedNodes", nodes -> {
-            blocklist.addNewBlockedNodes(
-                ((Collection<?>)nodes[0])
-                    .stream()
-                    .map(BlockedNode.class ::cast)
-                    .map(node
-                         -> new BlockedNode(node.getNodeId(), node.getCause(),
-                                            tickNs + rule.number("block")))
+            blocklist.addNewBlockedNodes(((Collection<?>) nodes[0]).stream()
+                    .map(BlockedNode.class::cast)
+                    .map(node -> new BlockedNode(node.getNodeId(), node.getCause(),
+                            tickNs + rule.number("block")))
                     .toList());
             return null;
         }));
     }
 
-    void take(Step step)
-    {
+    void take(Step step) {
         switch (step.kind()) {
-        case "detector-start" -> {
-            rule = script.all("speculation").get(0);
-            tickNs = step.timeNs() + rule.number("interval");
-            hasLostTimer = step.flag("lost-timer");
-        }
-        case "block" -> mark(blockedInRecoup, step.index("node"), step.flag("is-blocked"));
-        default ->
-            mark(waitingInRecoup, List.of(step.index("stage"), step.index("subtask")),
-                 step.flag("waits"));
+            case "detector-start" -> {
+                rule = script.all("speculation").get(0);
+                tickNs = step.timeNs() + rule.number("interval");
+                hasLostTimer = step.flag("lost-timer");
+            }
+            case "block" -> mark(blockedInRecoup, step.index("node"), step.flag("is-blocked"));
+            default -> mark(waitingInRecoup, List.of(step.index("stage"), step.index("subtask")),
+                    step.flag("waits"));
         }
     }
 
-    private static <T> void mark(Set<T> set, T member, boolean isMember)
-    {
+    private static <T> void mark(Set<T> set, T member, boolean isMember) {
         if (isMember) {
             set.add(member);
         } else {
@@ -88,8 +78,7 @@ final class Speculation
     }
 
     /** The detector divides an attempt's time by its input, for which the weight stands. */
-    void deployed(Execution execution, long weight)
-    {
+    void deployed(Execution execution, long weight) {
         if (rule != null) {
             deployedNs.put(execution, script.nowNs());
             weights.put(execution.getVertex(), weight);
@@ -97,24 +86,21 @@ final class Speculation
     }
 
     /** Gives a finished execution its virtual duration. See VirtualClock for the unit. */
-    void finished(Execution execution)
-    {
+    void finished(Execution execution) {
         Long fromNs = deployedNs.remove(execution);
         if (fromNs != null) {
-            setDeployed(execution, execution.getStateTimestamp(ExecutionState.FINISHED) -
-                                       (script.nowNs() - fromNs));
+            setDeployed(execution, execution.getStateTimestamp(ExecutionState.FINISHED)
+                    - (script.nowNs() - fromNs));
         }
     }
 
-    private static void setDeployed(Execution execution, long timestamp)
-    {
-        ((long[])Reflection.get(execution, "stateTimestamps"))[ExecutionState.DEPLOYING.ordinal()] =
-            timestamp;
+    private static void setDeployed(Execution execution, long timestamp) {
+        ((long[]) Reflection.get(execution, "stateTimestamps"))[ExecutionState.DEPLOYING
+                .ordinal()] = timestamp;
     }
 
     /** Makes the next check, and returns true, if it is due. */
-    boolean checkUntil(long timeNs, ExecutionGraph graph)
-    {
+    boolean checkUntil(long timeNs, ExecutionGraph graph) {
         if (tickNs > timeNs) {
             return false;
         }
@@ -134,15 +120,13 @@ final class Speculation
     }
 
     /** The events of one instant have no order, so only a later one may compare the blocks. */
-    void compareBlocks()
-    {
+    void compareBlocks() {
         Set<Integer> blocked = new TreeSet<>();
         blocklist.getAllBlockedNodeIds().forEach(id -> blocked.add(Integer.parseInt(id)));
         Difference.require(Topic.SPECULATION, "the blocked nodes", blocked, blockedInRecoup);
     }
 
-    void compareCopies(Job job, JobManager flink)
-    {
+    void compareCopies(Job job, JobManager flink) {
         for (int stage = 0; rule != null && stage < job.size(); stage++) {
             if (!flink.vertex(stage).isInitialized()) {
                 continue;
@@ -150,16 +134,14 @@ final class Speculation
             for (ExecutionVertex subtask : flink.vertex(stage).getTaskVertices()) {
                 int index = subtask.getParallelSubtaskIndex();
                 boolean waits =
-                    flink.state(subtask).equals("active") && flink.waiting(subtask) != null;
+                        flink.state(subtask).equals("active") && flink.waiting(subtask) != null;
                 Difference.require(Topic.SPECULATION, "a copy of " + job.name(stage, index),
-                                   describe(waits),
-                                   describe(waitingInRecoup.contains(List.of(stage, index))));
+                        describe(waits), describe(waitingInRecoup.contains(List.of(stage, index))));
             }
         }
     }
 
-    private static String describe(boolean waits)
-    {
+    private static String describe(boolean waits) {
         return waits ? "waits for a slot" : "is not requested";
     }
 }

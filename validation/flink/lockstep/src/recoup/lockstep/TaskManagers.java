@@ -67,10 +67,9 @@ final class TaskManagers {
     }
 
     /** Flink is about to cancel another execution of the winner's subtask. */
-    void noteLoser(Attempt winner)
-    {
-        winner.execution().getVertex().getJobVertex().getInputs().forEach(
-            input -> readByLosers.add(input.getProducer().getJobVertexId()));
+    void noteLoser(Attempt winner) {
+        winner.execution().getVertex().getJobVertex().getInputs()
+                .forEach(input -> readByLosers.add(input.getProducer().getJobVertexId()));
     }
 
     Attempt attempt(Step step) {
@@ -99,9 +98,8 @@ final class TaskManagers {
                 "getAllocationId", arguments -> allocation));
         var slot = new SingleLogicalSlot(new SlotRequestId(), context, Locality.UNKNOWN,
                 returned -> { });
-        Attempt attempt =
-            Attempt.of(step, execution, slot,
-                       step.flag("copy") ? latest.get(execution.getVertex().getID()) : null);
+        Attempt attempt = Attempt.of(step, execution, slot,
+                step.flag("copy") ? latest.get(execution.getVertex().getID()) : null);
         attempts.put(step.index("attempt"), attempt);
         latest.put(execution.getVertex().getID(), attempt);
         return slot;
@@ -116,12 +114,11 @@ final class TaskManagers {
             Reflection.set(host, "hostName", "h".repeat(names.index("host")));
             Reflection.set(host, "fqdnHostName", "h".repeat(names.index("host")));
             return new TaskManagerLocation(new ResourceID(id(worker)), address, 1, host,
-                                           id(worker / Math.max(1, names.index("per-node"))));
+                    id(worker / Math.max(1, names.index("per-node"))));
         });
     }
 
-    private String id(int number)
-    {
+    private String id(int number) {
         String digits = Integer.toString(number);
         return "0".repeat(Math.max(0, names.index("id") - digits.length())) + digits;
     }
@@ -209,12 +206,11 @@ final class TaskManagers {
             boolean isKeptOnPurpose = isHeld && attempt.outputs().size() > 1 && number < firstOwn;
             if (!attempt.outputs().isEmpty() && !isKeptOnPurpose && number >= firstCompared
                     && attempt.outputs().stream().noneMatch(output -> holds(output) == isHeld)) {
-                Difference difference = new Difference(
-                    topic, "the partition of " + job.name(attempt.stage(), attempt.subtask()),
-                    isHeld ? "released" : "kept", isHeld ? "kept" : "released");
+                Difference difference = new Difference(topic,
+                        "the partition of " + job.name(attempt.stage(), attempt.subtask()),
+                        isHeld ? "released" : "kept", isHeld ? "kept" : "released");
                 throw !isHeld && readByLosers.contains(Job.vertexId(attempt.stage()))
-                    ? new Difference(difference, "kept-inputs")
-                    : difference;
+                        ? new Difference(difference, "kept-inputs") : difference;
             }
         }
         changed.clear();
