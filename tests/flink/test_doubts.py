@@ -122,6 +122,13 @@ class Doubts(DraftCase):
         self.assertEqual(self.code(self.iceberg(V2 + jar("1.9.2"))), 0)
         self.assertEqual(self.code(self.iceberg(V2 + jar("1.7.1"))), 1)
 
+    def test_no_option_hides_the_sink_that_the_script_selects(self):
+        draft = Draft()
+        draft.options[IMAGE] = "flink:1.20.2"
+        draft.script = V2 + jar("1.9.2") + table("iceberg") + INTO
+        draft.scenario |= {"config": {"table.exec.iceberg.use-v2-sink": False}, "faults": []}
+        self.assertEqual(self.cause(draft), ("wrong-output", "ICEBERG-EMPTY"))
+
     def test_no_command_stores_a_pass_for_a_doubt(self):
         draft = self.iceberg(V2)
         for kind in "--runs=10", "--seed=1":

@@ -243,9 +243,10 @@ bool config_requests_iceberg_v2(const struct config *config, const struct config
     }
     const struct config_setting *v2 =
         config_find(config, CONFIG_CLIENT, sink->connector->commit_option);
-    // `config` has a script's last value, but a SET after the statement comes too late.
+    // `config` has a script's last value, but a SET after the statement comes too late. On Flink,
+    // no configuration undoes a SET that selects the sink.
     bool is_from_script = v2 != NULL && config->blocks[v2->block].style == CONFIG_STYLE_SQL;
-    return v2 != NULL && !is_from_script ? equals(v2->value, "true") : sink->has_commit_option;
+    return sink->has_commit_option || (v2 != NULL && !is_from_script && equals(v2->value, "true"));
 }
 
 bool config_predates_iceberg_v2(const struct config *config)
