@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "hazards/check.h"
-#include "hazards/timeouts.h"
 #include "loader/flink_keys.h"
 #include "loader/redact.h"
 #include "loader/units.h"
@@ -247,7 +246,7 @@ static void add_row(struct rows *rows, struct scenario_flink_value value)
 {
     struct hazard_report *plan = &rows->plans[rows->n_plans++];
 
-    if (hazard_is_speculation_setting(rows->key)) {
+    if (scenario_flink_is_of_speculation(rows->key)) {
         build_speculation_plan(rows->proposal, rows->key, value.text, plan);
     } else {
         build_timeout_plan(rows->proposal, rows->key, value.number, plan);
@@ -257,7 +256,7 @@ static void add_row(struct rows *rows, struct scenario_flink_value value)
 static bool moves_other_options(const struct proposal *proposal, const struct scenario_sweep *sweep,
                                 const struct scenario_axis *axis, const char *key)
 {
-    if (hazard_is_speculation_setting(key)) {
+    if (scenario_flink_is_of_speculation(key)) {
         return axis->is_plain && !axis->is_condition;
     }
     return lists_durations(axis) && moves_other_timeouts(proposal, sweep, key) &&

@@ -4,19 +4,12 @@
 #include <string.h>
 
 #include "hazards/keys.h"
-#include "util/names.h"
 
 bool hazard_is_log_setting(const char *key)
 {
     return key != NULL &&
            (strcmp(key, KEY_MIN_PAUSE) == 0 || strcmp(key, KEY_FLUSH_INTERVAL) == 0 ||
             strcmp(key, KEY_BUFFER_SIZE) == 0);
-}
-
-bool hazard_is_speculation_setting(const char *key)
-{
-    return key != NULL && (util_starts_with(key, "execution.batch.speculative.") ||
-                           util_starts_with(key, "slow-task-detector."));
 }
 
 bool hazard_acts_on_delay(const char *key, bool is_duration)

@@ -13,8 +13,6 @@ struct hazard_timeout_sides { // SCENARIO_FAILURE_NONE: no type
 // Whether a Flink option is the snapshot pause, the flush interval or the buffer size. These trade
 // lost work for I/O. `key` may be NULL.
 bool hazard_is_log_setting(const char *key);
-// Whether an option belongs to speculative execution or its detector.
-bool hazard_is_speculation_setting(const char *key);
 // Whether its purpose is a shorter delay. Any other duration trades the delay after one failure for
 // that after another.
 bool hazard_acts_on_delay(const char *key, bool is_duration);

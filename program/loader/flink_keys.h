@@ -252,6 +252,8 @@ scenario_flink_bind scenario_flink_bind_slot_limit;
 // Notes whether the JobManager has one remote thread.
 scenario_flink_bind scenario_flink_bind_remote_threads;
 
+// Whether an option, which may be NULL, belongs to speculative execution or its detector.
+bool scenario_flink_is_of_speculation(const char *key);
 // Whether Flink reads this option, and so can reject its value, only with speculative execution.
 bool scenario_flink_needs_speculation(const char *key);
 

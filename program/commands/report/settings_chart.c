@@ -350,8 +350,8 @@ int settings_chart_init(struct settings_chart *chart, const struct selection *se
         .work_unit = sweep_find_unit(grid, GRID_LOST_WORK),
         .delay_unit = sweep_find_unit(grid, GRID_DELAY),
         .duration_unit = sweep_find_unit(grid, GRID_MAKESPAN),
-        .has_durations = ranking_compares_durations(selection->rankings[selection->shown].grid) ||
-                         selection_has_no_faults(selection)};
+        .has_durations =
+            selection_shows_durations(selection, &selection->rankings[selection->shown])};
     sim_arena_init(&chart->arena, 0);
     choose_conditions(&b);
     for (uint32_t axis = 0; axis < grid->n_axes; axis++) {

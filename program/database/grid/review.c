@@ -9,7 +9,6 @@
 #include "hazards/heap.h"
 #include "hazards/keys.h"
 #include "hazards/print.h"
-#include "hazards/timeouts.h"
 #include "loader/flink_keys.h"
 #include "util/allocate.h"
 #include "util/stored.h"
@@ -110,7 +109,7 @@ static const struct hazard *review_value(const struct grid_review *review, const
     // The hang that speculative execution brings has a cheap fix in another option, and shows in
     // the runs. Turning speculation off for it would cost far more.
     if (rejecting != NULL || option->fallback == NULL ||
-        hazard_is_speculation_setting(option->key)) {
+        scenario_flink_is_of_speculation(option->key)) {
         return rejecting != NULL ? rejecting->hazard : NULL;
     }
     // The value causes the findings that Flink's default does not have, unless it is a fix itself.

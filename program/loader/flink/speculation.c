@@ -99,11 +99,16 @@ void scenario_bind_speculation(struct scenario_loader *loader, struct model_stag
     }
 }
 
+bool scenario_flink_is_of_speculation(const char *key)
+{
+    return key != NULL && (util_starts_with(key, "execution.batch.speculative.") ||
+                           util_starts_with(key, "slow-task-detector."));
+}
+
 bool scenario_flink_needs_speculation(const char *key)
 {
     const struct scenario_flink_key *row = scenario_flink_keys_find(key);
 
     return row != NULL && strcmp(row->option.key, SCENARIO_SPECULATION_KEY) != 0 &&
-           (util_starts_with(row->option.key, "slow-task-detector.") ||
-            util_starts_with(row->option.key, "execution.batch.speculative."));
+           scenario_flink_is_of_speculation(row->option.key);
 }

@@ -68,9 +68,7 @@ static bool find_unused_restart(const char *canonical, const char *key, struct s
 static bool find_unused_speculation(const char *canonical, const char *key,
                                     struct scenario_unused *out)
 {
-    if (strcmp(key, SCENARIO_SPECULATION_KEY) == 0 ||
-        (!util_starts_with(key, "execution.batch.speculative.") &&
-         !util_starts_with(key, "slow-task-detector."))) {
+    if (strcmp(key, SCENARIO_SPECULATION_KEY) == 0 || !scenario_flink_is_of_speculation(key)) {
         return false;
     }
     (void)snprintf(out->user, sizeof(out->user), "A job without speculation");

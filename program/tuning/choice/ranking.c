@@ -10,7 +10,7 @@
 #include "database/grid/review.h"
 #include "database/query.h"
 #include "experiment/design.h"
-#include "hazards/timeouts.h"
+#include "loader/flink_keys.h"
 #include "util/allocate.h"
 #include "util/sort.h"
 
@@ -269,7 +269,8 @@ bool ranking_compares_durations(const struct grid *grid)
 
     // Speculative execution buys time with lost work, also where only a fault makes it act.
     for (uint32_t a = 0; can_differ && a < grid->n_axes; a++) {
-        if (ranking_is_varied(&grid->axes[a]) && hazard_is_speculation_setting(grid->axes[a].key)) {
+        if (ranking_is_varied(&grid->axes[a]) &&
+            scenario_flink_is_of_speculation(grid->axes[a].key)) {
             return true;
         }
     }

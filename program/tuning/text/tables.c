@@ -647,6 +647,11 @@ bool selection_has_no_faults(const struct selection *selection)
     return !selection->grid->has_earlier_rule && selection->grid->n_failover_runs == 0;
 }
 
+bool selection_shows_durations(const struct selection *selection, const struct ranking *t)
+{
+    return ranking_compares_durations(t->grid) || selection_has_no_faults(selection);
+}
+
 // `t` describes the runs, and `is_compared` says whether the rows are its points.
 static void add_tables(const struct selection *selection, const struct ranking *t, bool is_compared,
                        const char *condition, enum document_length from, struct document *document)
@@ -657,8 +662,7 @@ static void add_tables(const struct selection *selection, const struct ranking *
                           .work = sweep_find_unit(selection->grid, GRID_LOST_WORK),
                           .delay = sweep_find_unit(selection->grid, GRID_DELAY),
                           .duration = sweep_find_unit(selection->grid, GRID_MAKESPAN),
-                          .has_durations = ranking_compares_durations(t->grid) ||
-                                           selection_has_no_faults(selection),
+                          .has_durations = selection_shows_durations(selection, t),
                           .has_faults = t->setup.n_faults > 0,
                           .section = GRID_NONE};
 

@@ -123,6 +123,8 @@ void selection_describe_failure(const struct selection *selection, struct util_t
 void selection_add_tables(const struct selection *selection, struct document *document);
 // Whether no run has a fault, so that only the durations can differ.
 bool selection_has_no_faults(const struct selection *selection);
+// Whether the table and the chart of a condition have durations in place of delays.
+bool selection_shows_durations(const struct selection *selection, const struct ranking *t);
 // Appends those of the sensitivity sweeps, which vary the timeouts.
 void selection_add_timeouts(const struct selection *selection, struct document *document);
 // Appends the failure type of a point of such a sweep, or else its values. Returns a SQLite code.
