@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Readiness and placement: ready subtasks in order of stage
-// and index on the lowest-numbered worker with a free slot, lowest slot first. Both sets are 64-way
-// bit tries: O(log n) a step.
+// Readiness: ready subtasks get free slots in the order of stage and index, and master/placement.h
+// chooses the slot. Both sets are 64-way bit tries: O(log n) a step.
 #ifndef RECOUP_MODELS_SCHEDULE_H
 #define RECOUP_MODELS_SCHEDULE_H
 
