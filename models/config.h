@@ -551,6 +551,7 @@ struct model_config {
     int64_t variation_nano;  // all durations of a run differ together by up to this share
     struct sim_law scheduling_delay; // drawn once per run; precedes the start of every attempt
     int64_t preparation_ns;          // of the job by each new master: main() and listing the inputs
+    bool rejects_shared_outputs;     // Flink does, once their consumers differ in parallelism
     bool forgets_forward_groups; // Flink 1.20's replay does not restore their parallelism
     // Flink 2.x without job recovery creates a vertex only after all its producers have finished.
     bool creates_stages_late;

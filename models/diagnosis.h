@@ -56,7 +56,9 @@
     X(SPECULATION_HANG, "SPECULATION-HANG", true)                                                  \
     X(SHUFFLE_TIER, "SHUFFLE-TIER", true)                                                          \
     X(SPECULATION_SOURCE, "SPECULATION-SOURCE", true)                                              \
+    X(SHARED_OUTPUT, "SHARED-OUTPUT", true)                                                        \
     X(WORKER_RESTART, "cluster.restart", false)                                                    \
+    X(COPIES_MAX, "execution.batch.speculative.max-concurrent-executions", false)                  \
     X(STOP_AT, "stop-at", false)                                                                   \
     X(EVENTS_MAX, "events-max", false)
 
@@ -84,6 +86,7 @@ enum model_root_cause {
     X(SESSION_EXPIRED, "session-expired")                                                          \
     X(TASKMANAGER_DISCONNECTED, "taskmanager-disconnected")                                        \
     X(TIER_REJECTED_READ, "tier-rejected-read")                                                    \
+    X(OUTPUT_REJECTED, "output-rejected")                                                          \
     X(PARTITION_RELEASED, "partition-released")                                                    \
     X(STAGE_NOT_INITIALIZED, "stage-not-initialized")                                              \
     X(COMPLETION_MISSED, "completion-missed")                                                      \
@@ -112,6 +115,11 @@ enum model_root_cause {
     X(RESUBMISSION_APPENDED, "resubmission-appended")                                              \
     X(RESTARTED_ENDLESSLY, "restarted-endlessly")                                                  \
     X(SLOTS_REFUSED, "slots-refused")                                                              \
+    X(CONSUMER_FINISHED, "finished-consumer-scheduled")                                            \
+    X(SIZE_UNKNOWN, "input-size-unknown")                                                          \
+    X(START_REPEATED, "stage-start-repeated")                                                      \
+    X(RESTART_ABORTED, "restart-aborted")                                                          \
+    X(COPIES_STALLED, "copies-stalled")                                                            \
     X(OPERATOR_RESUBMITTED, "operator-resubmitted")
 
 enum model_incident {

@@ -168,5 +168,7 @@ void invariants_io_failed(struct model_world *w, const struct recoup_action *act
 // The run has ended; after ledger_finish, outage_finish and storage_finish (T10, W4, S16, L1).
 // Hands the findings over. Diagnoses a hang even when invariants are off.
 void invariants_finish(struct model_world *w, struct model_result *result);
+// The job fails because this finished attempt has read an input that was replaced. Returns why.
+enum model_root_cause invariants_stale_consumer(struct model_world *w, uint32_t attempt);
 
 #endif

@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #include "models/config.h"
+#include "models/diagnosis.h"
 #include "models/memory.h"
 #include "models/report_race.h"
 #include "recovery/recoup.h"
@@ -61,6 +62,8 @@ struct model_master_state {
     struct model_report_race race;
     enum model_root_cause report_bug; // that fails the recovery when the wait for reports ends
     enum model_root_cause failure_root; // with `failed`: see failover_failure_root
+    struct model_diagnosis stall;       // why it will never finish the job; zeroed: it may
+    uint64_t rejections;                // of deployments, for a shared output
     struct recoup_job *job;
     struct recoup_stage_spec *stage_specs;
     struct recoup_coordinator_spec *coordinator_specs;
@@ -77,6 +80,7 @@ struct model_master_state {
     int64_t restart_ns;              // and its end
     int64_t restart_delay_ns;        // of the failover being decided
     uint32_t step_event;   // number that the log gave to the step whose update is carried out
+    bool has_met_unknown_size; // it has scheduled a subtask that `lacks_size`
     bool may_lack_stage;   // it has not looked for stages to initialize since its recovery
     bool recompute;        // a reset took something back: readiness is to be computed anew
     uint64_t traced_bytes; // last value of the trace's buffer counter; no part of the state
@@ -129,6 +133,8 @@ void master_restart_over(struct model_world *w); // the back-off of a global fai
 void master_stopped(struct model_world *w);      // an orderly end is complete: the process exits
 void master_action(struct model_world *w,
                    const struct recoup_action *action); // carries out one action
+// Without job recovery, Flink 2.x creates a vertex only once each of its inputs has been complete.
+bool master_has_vertex(const struct model_world *w, uint32_t stage);
 // Whether the stage is not initialized yet and its inputs, as `job` knows them, allow it.
 bool master_may_initialize(const struct model_world *w, const struct recoup_job *job,
                            uint32_t stage);

@@ -27,10 +27,25 @@ void shuffle_master_dies(struct model_world *w);
 void shuffle_before_report(struct model_world *w);
 // Whether Flink decides the parallelism of the two stages of an edge together.
 bool shuffle_is_forward(const struct model_world *w, uint32_t edge);
+// Whether the edge's consumer has another parallelism than some other consumer of its output, or
+// only one of them has any. Flink then rejects that output
+// (IntermediateResult.getConsumersParallelism).
+bool shuffle_rejects_edge(const struct model_world *w, uint32_t edge);
+// Whether that holds for some output of a stage.
+bool shuffle_rejects_output(const struct model_world *w, uint32_t stage);
 // Whether the master no longer tracks the output of a subtask for an edge, because all its readers
 // have finished: it has released the output, or has not asked for it in its recovery. An edge that
 // is also pointwise has two outputs, of which `is_pointwise` chooses.
 bool shuffle_is_given_up(const struct model_world *w, uint32_t edge, uint32_t subtask,
                          bool is_pointwise);
+// Whether no master has released the attempt's output for this edge apart from its other outputs.
+bool shuffle_has_output(const struct model_world *w, uint32_t edge, uint32_t attempt);
+
+// Flink has cancelled the other attempts of this finished one, and therefore counts its subtask as
+// unfinished. An input that the finish itself has not released then stays until the job ends
+// (DefaultExecutionGraph.maybeReleasePartitionGroupsFor).
+void shuffle_hold_inputs(struct model_world *w, uint32_t winner);
+// Whether that applies to the attempt's inputs of one kind.
+bool shuffle_holds_inputs(const struct model_world *w, uint32_t attempt, bool is_pointwise);
 
 #endif

@@ -39,6 +39,14 @@ void recoup__job_keeps_stages(struct recoup_job *job);
 uint32_t recoup__job_kept_parallelism(const struct recoup_job *job, uint32_t stage);
 // Adds a stage that Flink initializes between two failures of one recovery. After RECOVERY_FAILED.
 void recoup__job_keep_stage(struct recoup_job *job, uint32_t stage, uint32_t parallelism);
+// Whether the recovery has failed because the log has the start of a stage twice.
+bool recoup__job_has_read_repeat(const struct recoup_job *job);
+
+// Flink counts a finished subtask as unfinished once it has cancelled another attempt of it. Its
+// inputs of this kind are then not released until it is reset. Only where recovered consumers do
+// not count either (partitions.release-recovered).
+void recoup__job_hold_inputs(struct recoup_job *job, uint32_t stage, uint32_t subtask,
+                             enum recoup_exchange exchange);
 
 // What a corrupted map of partition reports does to Flink's wait for workers. With `times_out`, the
 // wait lasts until its timeout even if nothing is missing. With `fails`, the recovery fails with

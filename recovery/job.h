@@ -101,7 +101,8 @@ struct recoup_job {
     int store_error;         // why the store has been given up
     int64_t store_error_ns;  // when, if it was what ended protection
     uint64_t finished_recovered;
-    bool keeps_stages, wait_times_out, wait_fails, resets_as_told; // see imitation.h
+    // See imitation.h.
+    bool keeps_stages, has_read_repeat, wait_times_out, wait_fails, resets_as_told;
 
     // Adoption of late outputs: see adopt.h.
     uint64_t n_withdrawn; // subtasks

@@ -218,6 +218,19 @@ void recoup__job_keep_stage(struct recoup_job *job, uint32_t stage, uint32_t par
     job->graph.nodes[stage].kept_parallelism = parallelism;
 }
 
+bool recoup__job_has_read_repeat(const struct recoup_job *job)
+{
+    RECOUP_ASSERT(job != NULL);
+    return job->has_read_repeat;
+}
+
+void recoup__job_hold_inputs(struct recoup_job *job, uint32_t stage, uint32_t subtask,
+                             enum recoup_exchange exchange)
+{
+    RECOUP_ASSERT(recoup__state_is_finished(&job->state, stage, subtask));
+    recoup__state_hold_inputs(&job->state, stage, subtask, exchange);
+}
+
 void recoup__job_corrupt_reports(struct recoup_job *job, bool times_out, bool fails)
 {
     RECOUP_ASSERT(job->phase == RECOUP_PHASE_WAITING);

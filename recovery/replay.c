@@ -101,6 +101,7 @@ static int apply_initialized(struct recoup__replay *replay, struct recoup__pictu
     }
     if (picture->parallelism[stage] != 0) {
         bool is_harmless = picture->parallelism[stage] == parallelism && !replay->rejects_repeats;
+        replay->has_repeat = replay->rejects_repeats;
         return is_harmless ? 0 : RECOUP_EFOREIGN;
     }
     // In a checkpoint a record of the day may stand before those that repeat the state.

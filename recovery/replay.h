@@ -78,6 +78,7 @@ struct recoup__picture {
 struct recoup__replay {
     struct recoup__state *state; // for the graph and its limits only
     bool rejects_repeats; // a stage that is initialized twice fails the replay, as in Flink
+    bool has_repeat;      // it has rejected one
     bool first_finish;           // policy replay.order
     bool has_shadow;
     struct recoup__picture picture;

@@ -257,6 +257,8 @@ void recoup__state_unfinish(struct recoup__state *state, uint32_t stage, uint32_
     s->lost -= lost ? 1 : 0;
     s->available -= available ? 1 : 0;
     s->recovered -= (t->flags & RECOUP__RECOVERED) != 0 ? 1 : 0;
+    s->holding_all_to_all -= (t->flags & RECOUP__HOLDS_ALL_TO_ALL) != 0 ? 1 : 0;
+    s->holding_pointwise -= (t->flags & RECOUP__HOLDS_POINTWISE) != 0 ? 1 : 0;
     s->finished--;
     state->finished--;
     hash_fact(state, stage, subtask, t->attempt, false);
@@ -367,7 +369,21 @@ enum recoup__need recoup__state_need(const struct recoup__state *state, uint32_t
     return need;
 }
 
-bool recoup__state_consumer_recovered(const struct recoup__state *state, uint32_t stage,
+void recoup__state_hold_inputs(struct recoup__state *state, uint32_t stage, uint32_t subtask,
+                               enum recoup_exchange exchange)
+{
+    struct recoup__stage *s = &state->stages[stage];
+    struct recoup__subtask *t = recoup__state_subtask(state, stage, subtask);
+    bool is_pointwise = exchange == RECOUP_POINTWISE;
+    uint32_t flag = is_pointwise ? RECOUP__HOLDS_POINTWISE : RECOUP__HOLDS_ALL_TO_ALL;
+    if ((t->flags & flag) == 0) {
+        t->flags |= flag;
+        s->holding_pointwise += is_pointwise ? 1 : 0;
+        s->holding_all_to_all += is_pointwise ? 0 : 1;
+    }
+}
+
+bool recoup__state_consumer_uncounted(const struct recoup__state *state, uint32_t stage,
                                       uint32_t subtask)
 {
     const struct recoup__graph *graph = state->graph;
@@ -376,18 +392,22 @@ bool recoup__state_consumer_recovered(const struct recoup__state *state, uint32_
     for (uint32_t e = 0; e < graph->nodes[stage].out_count; e++) {
         const struct recoup_edge_spec *edge = recoup__graph_out(graph, stage, e);
         const struct recoup__stage *consumer = &state->stages[edge->consumer];
-        if (consumer->recovered == 0) {
+        bool is_pointwise = edge->exchange == RECOUP_POINTWISE;
+        if (consumer->recovered == 0 &&
+            (is_pointwise ? consumer->holding_pointwise : consumer->holding_all_to_all) == 0) {
             continue;
         }
-        if (edge->exchange == RECOUP_ALL_TO_ALL) {
+        if (!is_pointwise) {
             return true;
         }
         uint32_t first;
         uint32_t count;
         recoup_pointwise_consumers(state->stages[stage].parallelism, consumer->parallelism, subtask,
                                    &first, &count);
+        // The finish of a partition's only reader has counted before it can hold that input.
+        uint32_t flags = RECOUP__RECOVERED | (count > 1 ? RECOUP__HOLDS_POINTWISE : 0u);
         for (uint32_t i = first; i < first + count; i++) {
-            if ((consumer->subtasks[i].flags & RECOUP__RECOVERED) != 0) {
+            if ((consumer->subtasks[i].flags & flags) != 0) {
                 return true;
             }
         }

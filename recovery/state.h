@@ -35,6 +35,9 @@ enum {
     RECOUP__RETURNED = 1 << 9,  // its output is at hand
     RECOUP__CHOSEN = 1 << 10,   // scratch of adopt.c
     RECOUP__AGREED = 1 << 11,   // scratch of adopt.c
+    // Its finish does not count for the release of these inputs (imitation.h).
+    RECOUP__HOLDS_ALL_TO_ALL = 1 << 12,
+    RECOUP__HOLDS_POINTWISE = 1 << 13,
 };
 
 struct recoup__subtask {
@@ -68,6 +71,7 @@ struct recoup__stage {
     uint32_t lost;
     uint32_t available;
     uint32_t recovered;
+    uint32_t holding_all_to_all, holding_pointwise; // subtasks with those flags
     bool time_bomb; // finished with a coordinator that could not be restored (4.4, 4.10)
     struct recoup__subtask *subtasks;
     struct recoup__stamp *stamps;
@@ -162,8 +166,12 @@ bool recoup__state_needed(const struct recoup__state *state, uint32_t stage, uin
 enum recoup__need { RECOUP__NEED_NONE, RECOUP__NEED_ALL, RECOUP__NEED_EACH };
 enum recoup__need recoup__state_need(const struct recoup__state *state, uint32_t stage);
 
-// True if some consumer of the subtask was finished by an earlier master.
-bool recoup__state_consumer_recovered(const struct recoup__state *state, uint32_t stage,
+// Sets HOLDS_ALL_TO_ALL or HOLDS_POINTWISE, until the finished subtask is taken back.
+void recoup__state_hold_inputs(struct recoup__state *state, uint32_t stage, uint32_t subtask,
+                               enum recoup_exchange exchange);
+
+// True if some consumer of the subtask was finished by an earlier master, or holds its inputs.
+bool recoup__state_consumer_uncounted(const struct recoup__state *state, uint32_t stage,
                                       uint32_t subtask);
 
 // O(subtasks): checks S1 to S3, for tests and debug builds.

@@ -227,6 +227,18 @@ static void report_hang(struct model_world *w, struct invariant_blame blame)
         w->config->n_stages, (unsigned long long)unfinished, unfinished == 1 ? "" : "s");
 }
 
+// Why the copies of one check never get all their slots.
+static enum model_root_cause stalled_copies_root(const struct model_world *w)
+{
+    int64_t at_ns;
+
+    if (copies_find_batch(w, &at_ns) >
+        (uint64_t)w->config->cluster.workers * w->config->cluster.slots) {
+        return MODEL_ROOT_COPIES_MAX;
+    }
+    return w->speculation.has_lost_timer ? MODEL_ROOT_SPECULATION_HANG : MODEL_ROOT_WORKER_RESTART;
+}
+
 void invariants_check_hang(struct model_world *w)
 {
     struct model_diagnosis *outcome = &w->incidents.outcome;
@@ -238,14 +250,24 @@ void invariants_check_hang(struct model_world *w)
     } else if (election_is_stranded(w)) {
         *outcome = (struct model_diagnosis){MODEL_INCIDENT_NOT_REELECTED, MODEL_ROOT_LEADER_LATCH,
                                             w->election.back_ns};
+    } else if (w->master.stall.incident != MODEL_INCIDENT_NONE) {
+        *outcome = w->master.stall;
+        if (w->invariants.on && !w->master.running) {
+            report_hang(w, invariant_blame(w, outcome->root == MODEL_ROOT_WRITE_ERROR
+                                                  ? "H2"
+                                                  : invariant_failed_recovery_hazard(w)));
+        }
     } else if (w->config->speculation.enabled && blocks_stall_job(w)) {
         *outcome = (struct model_diagnosis){MODEL_INCIDENT_NODES_BLOCKED,
                                             MODEL_ROOT_SPECULATION_HANG, w->speculation.blocked_ns};
         if (w->invariants.on) {
             report_hang(w, invariant_blame(w, "H54"));
         }
-    } else if (!idles && w->incidents.failure.root == MODEL_ROOT_SHUFFLE_TIER) {
-        *outcome = incident_now(w, MODEL_INCIDENT_RESTARTED_ENDLESSLY, MODEL_ROOT_SHUFFLE_TIER);
+    } else if (idles && w->config->speculation.enabled && copies_have_heir(w)) {
+        *outcome = incident_now(w, MODEL_INCIDENT_COPIES_STALLED, stalled_copies_root(w));
+    } else if (!idles && (w->incidents.failure.root == MODEL_ROOT_SHUFFLE_TIER ||
+                          w->incidents.failure.root == MODEL_ROOT_SHARED_OUTPUT)) {
+        *outcome = incident_now(w, MODEL_INCIDENT_RESTARTED_ENDLESSLY, w->incidents.failure.root);
     } else if (w->workers.n_alive == 0 && w->config->cluster.restart_never) {
         *outcome = incident_now(w, MODEL_INCIDENT_NO_TASKMANAGER, MODEL_ROOT_WORKER_RESTART);
     } else if (!idles && storage_blocks_job(w)) {

@@ -79,6 +79,7 @@ static const struct known_issue issues[] = {
     {"H53", ALWAYS, MODEL_ROOT_RESUBMITTED},
     {"H54", IN_FLINK, MODEL_ROOT_SPECULATION_HANG},
     {"H55", IN_FLINK, MODEL_ROOT_SHUFFLE_TIER},
+    {"H56", IN_FLINK, MODEL_ROOT_SHARED_OUTPUT},
 };
 
 static const struct known_issue *find_issue(const char *id)

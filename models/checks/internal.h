@@ -253,5 +253,7 @@ void invariants_check_snapshot(struct model_world *w, uint32_t stage,
 
 // invariants_store.c
 void invariants_check_store(struct model_world *w); // S16, at the end
+// The known issue for which the present JobManager's recovery has failed.
+const char *invariant_failed_recovery_hazard(const struct model_world *w);
 
 #endif

@@ -9,6 +9,7 @@
 struct consumers {
     bool is_known;
     bool any_recovered;        // from the log of an earlier JobManager, or adopted later
+    bool any_holding;          // it has beaten a copy, so the job's end releases its inputs
     uint32_t last_stage_event; // the last event of their stages in the present log; 0: none
     const char *twice;         // the known issue that wrongly restored one of them, or NULL
 };
@@ -36,6 +37,8 @@ static void add_consumers(struct model_world *w, uint32_t gid_first, uint32_t co
             continue;
         }
         sum->any_recovered = sum->any_recovered || is_adopted;
+        sum->any_holding = sum->any_holding || shuffle_holds_inputs(w, held, false) ||
+                           shuffle_holds_inputs(w, held, true);
         uint32_t event = is_adopted ? shadow->adopted_event : a->event;
         event = event != 0 ? event : UINT32_MAX; // not recorded, so never durable
         sum->last_stage_event = event > sum->last_stage_event ? event : sum->last_stage_event;
@@ -64,6 +67,7 @@ static struct consumers consumers_of(struct model_world *w, struct consumers *by
         }
         if (edge->exchange == RECOUP_ALL_TO_ALL) {
             sum.any_recovered = sum.any_recovered || all->any_recovered;
+            sum.any_holding = sum.any_holding || all->any_holding;
             sum.twice = sum.twice != NULL ? sum.twice : all->twice;
             continue;
         }
@@ -78,7 +82,7 @@ static struct consumers consumers_of(struct model_world *w, struct consumers *by
 // librecoup releases a very wide stage.
 static bool is_release_pending(struct model_world *w, const struct consumers *consumers)
 {
-    if (w->master.was_busy_at_end) {
+    if (w->master.was_busy_at_end || consumers->any_holding) {
         return true;
     }
     return w->config->options.policy[RECOUP_POLICY_RELEASE_AFTER] != 0 &&
@@ -97,10 +101,13 @@ static bool is_unreported(const struct model_world *w, const struct model_attemp
 
 // A failed recovery forgets the reports. Flink's policy gives up the log with them. Otherwise the
 // JobManager learns of their partitions again only if it still asks its TaskManagers.
-static const char *failed_recovery_hazard(const struct model_world *w)
+const char *invariant_failed_recovery_hazard(const struct model_world *w)
 {
     if (w->master.failure_root == MODEL_ROOT_FORWARD_EDGE) {
         return "H45";
+    }
+    if (w->master.failure_root == MODEL_ROOT_SHARED_OUTPUT) {
+        return "H56";
     }
     if (w->master.failure_root != MODEL_ROOT_UNKNOWN) {
         return w->master.failure_root == MODEL_ROOT_REPORT_RACE ? "H43" : "H44";
@@ -134,7 +141,7 @@ static enum verdict judge(struct model_world *w, struct consumers *by_stage, uin
         bool is_forgotten =
             !w->invariants.reference->has_record && !invariants_hazard_active(w, "H33");
 
-        *hazard = invariant_incarnation_of(w, master)->failed ? failed_recovery_hazard(w)
+        *hazard = invariant_incarnation_of(w, master)->failed ? invariant_failed_recovery_hazard(w)
                   : is_forgotten                              ? "H31"
                                                               : "H33";
         // Every recovery of Flink leaves the partitions of the attempts that it discards.
@@ -145,7 +152,7 @@ static enum verdict judge(struct model_world *w, struct consumers *by_stage, uin
     }
     if (!is_held) {
         *hazard = shadow->reported == master && invariant_incarnation_of(w, master)->failed
-                      ? failed_recovery_hazard(w)
+                      ? invariant_failed_recovery_hazard(w)
                       : NULL;
         return LEAK;
     }

@@ -189,6 +189,20 @@ static void check_stage(struct model_world *w, uint32_t s)
     }
 }
 
+enum model_root_cause invariants_stale_consumer(struct model_world *w, uint32_t attempt)
+{
+    const uint32_t gid = world_attempt(w, attempt)->gid;
+
+    if (!w->invariants.on) {
+        return MODEL_ROOT_UNKNOWN;
+    }
+    const struct invariant_blame blame = invariant_mixing_blame(w, attempt);
+    invariants_report_blamed(w, "T10", blame,
+                             "%s[%u] counts as finished, although its input was replaced",
+                             invariant_stage_name(w, gid), invariant_index(w, gid));
+    return blame.root;
+}
+
 // Every split of a source was read by exactly one held attempt.
 static void check_splits(struct model_world *w, const struct model_coordinator_state *coordinator)
 {

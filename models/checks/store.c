@@ -155,11 +155,15 @@ static void recovery_fails(struct model_world *w, const struct recoup_action *ac
         action->recovery_failed.error == RECOUP_ELIMIT && recoup__job_overflows(w->master.job) > 0;
     // W8 has reported a race, which says nothing about the log either.
     enum model_root_cause bug = failover_failure_root(w, action->recovery_failed.error);
-    w->invariants.own->begins_new_log =
-        bug == MODEL_ROOT_REPORT_RACE || bug == MODEL_ROOT_FORWARD_EDGE;
+    w->invariants.own->begins_new_log = bug == MODEL_ROOT_REPORT_RACE ||
+                                        bug == MODEL_ROOT_FORWARD_EDGE ||
+                                        bug == MODEL_ROOT_SHARED_OUTPUT;
     if (bug == MODEL_ROOT_FORWARD_EDGE) {
         invariants_report(w, "R16", "H45",
                           "JobManager %u rejects the recovered partitions of a forward edge",
+                          w->master.incarnation);
+    } else if (bug == MODEL_ROOT_SHARED_OUTPUT) {
+        invariants_report(w, "R16", "H56", "JobManager %u cannot describe a shared output",
                           w->master.incarnation);
     } else if (bug == MODEL_ROOT_NEXT_RECOVERY) {
         invariants_report(w, "S7", "H44",

@@ -20,4 +20,14 @@ static inline bool model_is_forward_edge(const struct model_stage *producer,
            (consumer->is_forward || consumer->commits || consumer->is_idle_committer);
 }
 
+// How stages whose parallelism Flink decides share an output.
+enum model_sharing {
+    MODEL_SHARING_NONE,
+    MODEL_SHARING_EVEN,   // their parallelisms differ only if the log has the start of just one
+    MODEL_SHARING_UNEVEN, // they may get different ones
+};
+
+// The last of these that applies to some output of the job.
+enum model_sharing model_find_sharing(const struct model_config *config);
+
 #endif

@@ -10,6 +10,14 @@
 
 #include "sim/banned.h"
 
+// How long a deployment takes to fail in the master. With no time at all, exponential-delay would
+// count that failure as part of the restart that has caused it, and restart at once, for ever.
+#define REJECTION_NS INT64_C(10000)
+// Flink rejects an output for good. A restart strategy that allows so many restarts of one subtask,
+// and so many in all, is taken to allow any number, and they are not simulated.
+#define REJECTIONS_OF_SUBTASK_MAX 128u
+#define REJECTIONS_MAX 2048u
+
 // --- what a reset takes back --------------------------------------------------------------------
 
 static enum model_cause cause_of(struct model_world *w, uint32_t attempt,
@@ -397,14 +405,26 @@ void master_call_timed_out(struct model_world *w, uint32_t index, enum model_inc
     master_attempt_failed(w, index, MODEL_INPUTS_THERE);
 }
 
-// Flink cannot describe such an input to the worker (TaskDeploymentDescriptorFactory).
+// Flink cannot describe a missing input, or a rejected output, to the worker
+// (TaskDeploymentDescriptorFactory).
 void master_deployment_fails(struct model_world *w, uint32_t index)
 {
-    SIM_ASSERT(world_attempt(w, index)->state == MODEL_ATTEMPT_DEPLOYING);
-    world_attempt(w, index)->state = MODEL_ATTEMPT_ENDED;
-    incident_mark(w, index,
-                  incident_now(w, MODEL_INCIDENT_PARTITION_RELEASED, MODEL_ROOT_NO_RESTART));
-    world_push(w, w->now_ns, MODEL_EVENT_FAILURE_REPORT, index, MODEL_INPUTS_THERE);
+    struct model_master_state *m = &w->master;
+    struct model_attempt *attempt = world_attempt(w, index);
+
+    SIM_ASSERT(attempt->state == MODEL_ATTEMPT_DEPLOYING);
+    attempt->state = MODEL_ATTEMPT_ENDED;
+    if (!shuffle_rejects_output(w, attempt->stage)) {
+        incident_mark(w, index,
+                      incident_now(w, MODEL_INCIDENT_PARTITION_RELEASED, MODEL_ROOT_NO_RESTART));
+    } else if (++m->rejections > REJECTIONS_MAX && attempt->number > REJECTIONS_OF_SUBTASK_MAX) {
+        m->stall = incident_now(w, MODEL_INCIDENT_RESTARTED_ENDLESSLY, MODEL_ROOT_SHARED_OUTPUT);
+        return;
+    } else {
+        incident_mark(w, index,
+                      incident_now(w, MODEL_INCIDENT_OUTPUT_REJECTED, MODEL_ROOT_SHARED_OUTPUT));
+    }
+    world_push(w, w->now_ns + REJECTION_NS, MODEL_EVENT_FAILURE_REPORT, index, MODEL_INPUTS_THERE);
 }
 
 // A dead worker's slots look free until its death is noticed, so that subtasks are deployed there
@@ -628,6 +648,8 @@ void failover_global(struct model_world *w)
     }
     m->subtasks_total = 0;
     coordinators_fresh(w);
+    if (m->stall.incident != MODEL_INCIDENT_NONE)
+        return;
     if (!may_start_over(w)) {
         enum model_root_cause root = m->failure_root;
         // Only Flink's policy gives up a log that a second try could read.
@@ -635,6 +657,11 @@ void failover_global(struct model_world *w)
             root =
                 invariants_hazard_active(w, "H11") ? MODEL_ROOT_LOG_DAMAGE : MODEL_ROOT_NO_RESTART;
         incident_fails_job(w, incident_now(w, MODEL_INCIDENT_RECOVERY_FAILED, root));
+        return;
+    }
+    // That replay fails before it tells the scheduler of any stage, so the restart has no subtasks.
+    if (regions_apply(w) && recoup__job_has_read_repeat(m->job)) {
+        m->stall = incident_now(w, MODEL_INCIDENT_START_REPEATED, MODEL_ROOT_WRITE_ERROR);
         return;
     }
     m->todo.recovered = true;

@@ -155,6 +155,7 @@ static void abandon_subtasks(struct model_world *w)
     for (uint32_t gid = 0; gid < w->n_subtasks; gid++) {
         struct model_subtask *subtask = &w->subtasks[gid];
         subtask->marked = MODEL_NONE; // by a recovery that was never concluded
+        subtask->lacks_size = false;
         if (subtask->state == MODEL_SUBTASK_FINISHED)
             continue;
         bool active =
@@ -252,6 +253,9 @@ static void die(struct model_world *w, enum death how)
         drop_job(w);
     }
     m->thaws_ns = m->frozen_ns = m->steps_down_ns = m->silent_ns = 0;
+    m->stall = (struct model_diagnosis){0};
+    m->rejections = 0;
+    m->has_met_unknown_size = false;
     abandon_subtasks(w);
     uint64_t held = note_held(w);
     if (m->started)
@@ -471,6 +475,7 @@ void master_start(struct model_world *w)
         w->stages[i].blocked_inputs = 0;
         w->stages[i].output_bytes = 0;
         w->stages[i].snapshots_end_ns = 0;
+        w->stages[i].has_completed = false;
         w->stages[i].damage++; // which attempts count is settled anew
     }
     m->subtasks_total = 0;

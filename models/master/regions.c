@@ -88,7 +88,13 @@ static bool is_confirmed(const struct model_regions *r, const struct model_regio
 }
 
 // Flink tracks a partition from the moment when its producer has a slot. A producer that still
-// waits for one therefore counts as lost.
+// waits for one therefore counts as lost, and so does one whose output Flink rejects.
+static bool has_registered(const struct model_world *w, uint32_t gid)
+{
+    return w->subtasks[gid].state == MODEL_SUBTASK_ACTIVE &&
+           !shuffle_rejects_output(w, world_stage_of(w, gid));
+}
+
 static bool is_tracked(const struct model_world *w, uint32_t stage, uint32_t index)
 {
     const uint32_t gid = w->stages[stage].gid_first + index;
@@ -99,7 +105,7 @@ static bool is_tracked(const struct model_world *w, uint32_t stage, uint32_t ind
         return region->was_running && !is_confirmed(&w->regions, region);
     }
     if (w->subtasks[gid].state != MODEL_SUBTASK_FINISHED) {
-        return w->subtasks[gid].state == MODEL_SUBTASK_ACTIVE;
+        return has_registered(w, gid);
     }
     recoup_subtask(w->master.job, stage, index, &known);
     return known.available;
@@ -219,6 +225,7 @@ static void add_unrestored_stages(struct model_world *w)
         const uint32_t stage = world_stage_of(w, w->regions.visited[at]);
 
         if (recoup__job_take_unrestored(w->master.job, stage)) {
+            unrestored_stage_restarts(w, stage);
             visit_stage(w, stage, RECOUP_RESET_COORDINATOR_UNSUPPORTED);
             invariants_stage_restarts(w, stage);
         }
@@ -232,7 +239,7 @@ static void cancel(struct model_world *w, uint32_t gid, uint32_t failed)
     struct model_subtask *subtask = &w->subtasks[gid];
     struct model_region *region = &w->regions.list[gid];
 
-    region->was_running = subtask->state == MODEL_SUBTASK_ACTIVE && gid != failed;
+    region->was_running = has_registered(w, gid) && gid != failed;
     region->confirmations = w->regions.confirmations;
     region->n_events = invariants_events_accepted(w);
     region->confirmed_ns = w->now_ns;
@@ -240,6 +247,9 @@ static void cancel(struct model_world *w, uint32_t gid, uint32_t failed)
         region->confirmed_ns = failover_cancel(w, gid);
     } else if (subtask->state != MODEL_SUBTASK_FINISHED) {
         bitset_remove(&w->schedule.ready, gid);
+        if (w->config->speculation.enabled) {
+            bitset_remove(&w->speculation.wanted, gid); // the request of an heir
+        }
         subtask->state = MODEL_SUBTASK_CANCELING;
     } else if (w->observer != NULL && region->reason == RECOUP_RESET_PARTITION_MISSING) {
         observe_missing(w, subtask->attempt);
@@ -418,6 +428,7 @@ static void restart_what_may(struct model_world *w, bool is_timer)
     }
     if (has_restarted && w->master.running) {
         schedule_recompute(w, false);
+        unrestored_tasks_restart(w);
         schedule_deploy(w);
     }
 }

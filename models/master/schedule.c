@@ -165,6 +165,8 @@ static void settle(struct model_world *w, const struct model_world_stage *stage,
         return;
     subtask->state = MODEL_SUBTASK_READY;
     bitset_add(&w->schedule.ready, gid);
+    if (subtask->lacks_size)
+        unrestored_subtask_is_ready(w, gid);
 }
 
 static uint32_t count_awaited(const struct model_world *w, const struct model_world_stage *stage,
@@ -335,7 +337,7 @@ static void deploy(struct model_world *w, uint32_t gid)
     const uint32_t worker = place.worker;
     struct model_subtask *subtask = &w->subtasks[gid];
     struct model_attempt *attempt = sim_chunks_push_uncleared(&w->attempts);
-    const bool is_copy = subtask->state == MODEL_SUBTASK_ACTIVE;
+    const bool is_copy = w->speculation.wanted.count > 0 && bitset_has(&w->speculation.wanted, gid);
 
     SIM_ASSERT(is_copy || subtask->state == MODEL_SUBTASK_READY);
     if (attempt == NULL) {
@@ -363,16 +365,17 @@ static void deploy(struct model_world *w, uint32_t gid)
         copies_add(w, index);
     else
         world_set_attempt(w, subtask, index);
-    const bool lacks_input = w->stages[stage].blocked_inputs != 0 || subtask->waiting_for != 0;
+    const bool fails = w->stages[stage].blocked_inputs != 0 || subtask->waiting_for != 0 ||
+                       shuffle_rejects_output(w, stage);
     if (w->steps != NULL)
-        steps_slot(w, index, lacks_input);
+        steps_slot(w, index, fails);
     attempt->start_ns = w->now_ns + w->scheduling_delay_ns +
                         world_sample(w, &w->config->cluster.deploy, MODEL_STREAM_DEPLOY, gid,
                                      attempt->number, gid - w->stages[stage].gid_first);
     // A reader gets its first split only when the coordinator has time for it.
     if (attempt->start_ns < cpu_coordinator_free_ns(w, stage))
         attempt->start_ns = cpu_coordinator_free_ns(w, stage);
-    if (lacks_input)
+    if (fails)
         master_deployment_fails(w, index);
     worker_occupy(w, index);
     if (attempt->state == MODEL_ATTEMPT_DEPLOYING)

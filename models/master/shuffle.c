@@ -3,6 +3,7 @@
 
 #include "models/master/edges.h"
 #include "models/world.h"
+#include "recovery/imitation.h"
 
 #include "sim/banned.h"
 
@@ -39,6 +40,98 @@ static bool share_output(const struct model_world *w, uint32_t a, uint32_t b)
            planned[w->edges[a].consumer].parallelism == planned[w->edges[b].consumer].parallelism &&
            is_released_pointwise(w, a) == is_released_pointwise(w, b) &&
            input_of(w, a)->output == input_of(w, b)->output;
+}
+
+// Stages with the same inputs get the same parallelism at the same time.
+static bool may_differ(const struct model_stage *a, const struct model_stage *b)
+{
+    bool differs = a->n_inputs != b->n_inputs || a->recorded_parallelism != b->recorded_parallelism;
+
+    for (uint32_t k = 0; !differs && k < a->n_inputs; k++) {
+        differs = a->inputs[k].stage != b->inputs[k].stage;
+    }
+    return differs;
+}
+
+static enum model_sharing sharing_of(const struct model_config *config, const struct model_stage *a,
+                                     const struct model_stage *b)
+{
+    enum model_sharing sharing = MODEL_SHARING_NONE;
+
+    for (const struct model_input *x = a->inputs; x < a->inputs + a->n_inputs; x++) {
+        const struct model_stage *producer = &config->stages[x->stage];
+        const bool is_forward = model_is_forward_edge(producer, a, x);
+
+        for (const struct model_input *y = b->inputs; y < b->inputs + b->n_inputs; y++) {
+            if (x->stage != y->stage || x->exchange != y->exchange || x->output != y->output ||
+                producer->separate_outputs || is_forward != model_is_forward_edge(producer, b, y)) {
+                continue;
+            }
+            if (!is_forward && may_differ(a, b)) {
+                return MODEL_SHARING_UNEVEN;
+            }
+            sharing = MODEL_SHARING_EVEN;
+        }
+    }
+    return sharing;
+}
+
+enum model_sharing model_find_sharing(const struct model_config *config)
+{
+    const struct model_stage *end = config->stages + config->n_stages;
+    enum model_sharing most = MODEL_SHARING_NONE;
+
+    for (const struct model_stage *a = config->stages; a < end; a++) {
+        for (const struct model_stage *b = a + 1; a->is_auto && b < end; b++) {
+            const enum model_sharing sharing = b->is_auto ? sharing_of(config, a, b) : most;
+
+            most = sharing > most ? sharing : most;
+        }
+    }
+    return most;
+}
+
+// The parallelism of a forward group is known in advance, unless a replay has set only some of it.
+static bool is_decided_apart(const struct model_world *w, uint32_t edge, uint32_t other)
+{
+    const struct model_world_stage *a = &w->stages[w->edges[edge].consumer];
+    const struct model_world_stage *b = &w->stages[other];
+
+    return a->parallelism != b->parallelism &&
+           (!shuffle_is_forward(w, edge) || a->replayed_by == w->master.incarnation ||
+            b->replayed_by == w->master.incarnation);
+}
+
+bool shuffle_rejects_edge(const struct model_world *w, uint32_t edge)
+{
+    const struct model_world_stage *producer = &w->stages[w->edges[edge].producer];
+    const uint32_t own = w->edges[edge].consumer;
+
+    if (!w->config->rejects_shared_outputs || !w->config->stages[own].is_auto ||
+        !master_has_vertex(w, own)) {
+        return false;
+    }
+    for (uint32_t i = 0; i < producer->n_out_edges; i++) {
+        const uint32_t other = w->edges[producer->out_edges[i]].consumer;
+
+        if (w->shuffle.outputs[producer->out_edges[i]] == w->shuffle.outputs[edge] &&
+            is_decided_apart(w, edge, other) && master_has_vertex(w, other)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool shuffle_rejects_output(const struct model_world *w, uint32_t stage)
+{
+    const struct model_world_stage *producer = &w->stages[stage];
+
+    for (uint32_t i = 0; w->config->rejects_shared_outputs && i < producer->n_out_edges; i++) {
+        if (shuffle_rejects_edge(w, producer->out_edges[i])) {
+            return true;
+        }
+    }
+    return false;
 }
 
 // Returns the number of a stage's outputs.
@@ -99,45 +192,109 @@ static uint32_t finished_attempt(const struct model_world *w, uint32_t stage, ui
 // The masters under which the readers of an output must have finished.
 struct masters {
     uint32_t first, last;
+    bool is_for_release; // a reader that holds its inputs then counts as unfinished
 };
 
-// Whether all readers of a subtask's output have finished, under those masters.
+bool shuffle_holds_inputs(const struct model_world *w, uint32_t attempt, bool is_pointwise)
+{
+    const struct model_contender *c =
+        w->config->speculation.enabled ? speculation_contender(w, attempt) : NULL;
+
+    return c != NULL && (is_pointwise ? c->holds_pointwise : c->holds_all_to_all);
+}
+
+// Whether the readers of a subtask's output on one edge have finished, under those masters.
+static bool is_read(const struct model_world *w, const struct recoup_edge_spec *edge,
+                    uint32_t subtask, bool is_pointwise, struct masters masters)
+{
+    uint32_t first = 0, count = w->stages[edge->consumer].parallelism;
+
+    if (count == 0) {
+        return false;
+    }
+    if (is_pointwise) {
+        recoup_pointwise_consumers(w->stages[edge->producer].parallelism, count, subtask, &first,
+                                   &count);
+    }
+    for (uint32_t i = first; i < first + count; i++) {
+        uint32_t reader = finished_attempt(w, edge->consumer, i);
+
+        if (reader == MODEL_NONE || world_attempt(w, reader)->incarnation < masters.first ||
+            world_attempt(w, reader)->incarnation > masters.last ||
+            (masters.is_for_release && count > 1 &&
+             shuffle_holds_inputs(w, reader, is_pointwise))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+// The same for all edges of an output.
 static bool is_consumed(const struct model_world *w, uint32_t output, uint32_t subtask,
                         bool is_pointwise, struct masters masters)
 {
     const struct model_world_stage *producer = &w->stages[w->edges[output].producer];
 
     for (uint32_t e = 0; e < producer->n_out_edges; e++) {
-        const struct recoup_edge_spec *edge = &w->edges[producer->out_edges[e]];
-        uint32_t first = 0, count = w->stages[edge->consumer].parallelism;
-
-        if (w->shuffle.outputs[producer->out_edges[e]] != output) {
-            continue;
-        }
-        if (count == 0) {
+        if (w->shuffle.outputs[producer->out_edges[e]] == output &&
+            !is_read(w, &w->edges[producer->out_edges[e]], subtask, is_pointwise, masters)) {
             return false;
-        }
-        if (is_pointwise) {
-            recoup_pointwise_consumers(producer->parallelism, count, subtask, &first, &count);
-        }
-        for (uint32_t i = first; i < first + count; i++) {
-            uint32_t reader = finished_attempt(w, edge->consumer, i);
-
-            if (reader == MODEL_NONE || world_attempt(w, reader)->incarnation < masters.first ||
-                world_attempt(w, reader)->incarnation > masters.last) {
-                return false;
-            }
         }
     }
     return true;
+}
+
+// Whether the finish of a subtask has left a partition of this input with other readers to wait
+// for.
+static bool awaits_readers(const struct model_world *w, const struct recoup_edge_spec *edge,
+                           uint32_t subtask, bool is_pointwise)
+{
+    const struct masters present = {w->master.incarnation, w->master.incarnation, true};
+    uint32_t producer = 0, count;
+
+    if (is_pointwise) {
+        recoup_pointwise_producers(w->stages[edge->producer].parallelism,
+                                   w->stages[edge->consumer].parallelism, subtask, &producer,
+                                   &count);
+    }
+    return !is_read(w, edge, producer, is_pointwise, present);
+}
+
+void shuffle_hold_inputs(struct model_world *w, uint32_t winner)
+{
+    const uint32_t index = world_attempt(w, winner)->stage;
+    const struct model_world_stage *stage = &w->stages[index];
+    const uint32_t subtask = world_attempt(w, winner)->gid - stage->gid_first;
+    struct model_contender *c = speculation_contender(w, winner);
+    bool all_to_all = false, pointwise = false;
+
+    if (w->config->options.policy[RECOUP_POLICY_RELEASE_RECOVERED] != 0) {
+        return;
+    }
+    for (uint32_t e = 0; e < stage->n_in_edges; e++) {
+        const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
+
+        all_to_all = all_to_all || (edge->exchange == RECOUP_ALL_TO_ALL &&
+                                    awaits_readers(w, edge, subtask, false));
+        pointwise = pointwise || (is_released_pointwise(w, stage->in_edges[e]) &&
+                                  awaits_readers(w, edge, subtask, true));
+    }
+    c->holds_all_to_all = all_to_all;
+    c->holds_pointwise = pointwise;
+    if (all_to_all) {
+        recoup__job_hold_inputs(w->master.job, index, subtask, RECOUP_ALL_TO_ALL);
+    }
+    if (pointwise) {
+        recoup__job_hold_inputs(w->master.job, index, subtask, RECOUP_POINTWISE);
+    }
 }
 
 bool shuffle_is_given_up(const struct model_world *w, uint32_t edge, uint32_t subtask,
                          bool is_pointwise)
 {
     const uint32_t output = w->shuffle.outputs[edge];
-    const struct masters present = {w->master.incarnation, w->master.incarnation};
-    const struct masters earlier = {0, w->master.incarnation - 1};
+    const struct masters present = {w->master.incarnation, w->master.incarnation, true};
+    const struct masters earlier = {0, w->master.incarnation - 1, false};
     const bool adopts = w->config->options.policy[RECOUP_POLICY_OPTIONAL] != 0;
 
     if (w->shuffle.released[output] != NULL &&
@@ -164,7 +321,7 @@ static void visit_outputs(struct model_world *w, uint32_t since, visit_output *v
             // All subtasks have the same readers otherwise.
             if (i == 0 || is_released_pointwise(w, e)) {
                 consumed = is_consumed(w, e, i, is_released_pointwise(w, e),
-                                       (struct masters){since, w->master.incarnation});
+                                       (struct masters){since, w->master.incarnation, since > 0});
             }
             if (attempt != MODEL_NONE) {
                 visit(w, attempt, consumed, &released[i]);
@@ -191,6 +348,25 @@ void shuffle_master_dies(struct model_world *w)
     }
 }
 
+bool shuffle_has_output(const struct model_world *w, uint32_t edge, uint32_t attempt)
+{
+    const uint32_t *released = w->shuffle.released[w->shuffle.outputs[edge]];
+    const uint32_t subtask =
+        world_attempt(w, attempt)->gid - w->stages[w->edges[edge].producer].gid_first;
+
+    return released == NULL || released[subtask] != attempt + 1;
+}
+
+// The TaskManager still reports the other outputs of a producer that lacks one.
+static void report_others(struct model_world *w, uint32_t attempt, bool consumed,
+                          uint32_t *released)
+{
+    if (!consumed && *released == attempt + 1 &&
+        world_attempt(w, attempt)->partition == MODEL_PARTITION_HELD) {
+        unrestored_partition_arrives(w, attempt);
+    }
+}
+
 // Flink reruns the producer of a missing output, which discards its other outputs too.
 static void drop_if_needed(struct model_world *w, uint32_t attempt, bool consumed,
                            uint32_t *released)
@@ -206,6 +382,7 @@ void shuffle_before_report(struct model_world *w)
     // Only the wait knows what is needed, because the replay ends with the coordinators' resets.
     if (w->shuffle.reported_to != w->master.incarnation && w->master.job != NULL &&
         recoup_phase(w->master.job) == RECOUP_PHASE_WAITING) {
+        visit_outputs(w, 0, report_others);
         visit_outputs(w, 0, drop_if_needed);
     }
     w->shuffle.reported_to = w->master.incarnation;

@@ -8,7 +8,30 @@
 
 #include "sim/banned.h"
 
+static bool was_recovered(const struct model_world *w, uint32_t gid)
+{
+    const struct model_subtask *subtask = &w->subtasks[gid];
+
+    return subtask->state == MODEL_SUBTASK_FINISHED &&
+           world_attempt(w, subtask->attempt)->incarnation < w->master.incarnation;
+}
+
 // --- forward groups ------------------------------------------------------------------------------
+
+bool unrestored_knows_parallelism(const struct model_world *w, uint32_t index)
+{
+    const struct model_world_stage *stage = &w->stages[index];
+
+    for (uint32_t e = 0; w->config->forgets_forward_groups && w->config->auto_parallelism.enabled &&
+                         e < stage->n_in_edges;
+         e++) {
+        if (shuffle_is_forward(w, stage->in_edges[e]) &&
+            w->stages[w->edges[stage->in_edges[e]].producer].replayed_by == w->master.incarnation) {
+            return false;
+        }
+    }
+    return w->config->stages[index].parallelism != 0;
+}
 
 // A producer whose consumer has no parallelism yet prepares for the consumer's maximum
 // (IntermediateResultPartition). A forward consumer reads only the first subpartition.
@@ -86,81 +109,191 @@ bool unrestored_loses_rows(const struct model_world *w, uint32_t index)
            count_subpartitions(w, attempt->stage) != w->stages[attempt->stage].parallelism;
 }
 
-static bool is_needed(const struct model_world *w, const struct recoup_partition *partition)
-{
-    const struct model_world_stage *stage = &w->stages[partition->stage];
-
-    for (uint32_t e = 0; e < stage->n_out_edges; e++) {
-        const struct recoup_edge_spec *edge = &w->edges[stage->out_edges[e]];
-        struct recoup_subtask consumer = {0};
-
-        if (partition->subtask < w->stages[edge->consumer].parallelism) {
-            recoup_subtask(w->master.job, edge->consumer, partition->subtask, &consumer);
-        }
-        if (shuffle_is_forward(w, stage->out_edges[e]) && !consumer.finished) {
-            return true;
-        }
-    }
-    return false;
-}
+// --- partitions that fail a recovery -------------------------------------------------------------
 
 // The JobManager expects a size for each subpartition, and a sound partition has only one.
-static bool is_rejected(const struct model_world *w, const struct recoup_partition *partition)
+static bool is_rejected_forward(const struct model_world *w, uint32_t edge, uint32_t index)
 {
-    struct recoup_subtask producer;
+    const struct model_attempt *attempt = world_attempt(w, index);
+    const uint32_t subtask = attempt->gid - w->stages[attempt->stage].gid_first;
+    struct recoup_subtask consumer = {0};
 
-    if (!has_extra_subpartitions(w, partition->stage) ||
-        partition->subtask >= w->stages[partition->stage].parallelism) {
+    if (!shuffle_is_forward(w, edge) || !has_extra_subpartitions(w, attempt->stage)) {
         return false;
     }
-    recoup_subtask(w->master.job, partition->stage, partition->subtask, &producer);
-    return producer.finished && producer.attempt == partition->attempt &&
-           !world_attempt(w, (uint32_t)partition->attempt)->spreads && is_needed(w, partition);
+    if (subtask < w->stages[w->edges[edge].consumer].parallelism) {
+        recoup_subtask(w->master.job, w->edges[edge].consumer, subtask, &consumer);
+    }
+    return !attempt->spreads && !consumer.finished;
 }
 
 // The same check rejects a late input's partition from before the replay.
-static bool is_too_narrow(const struct model_world *w, const struct recoup_partition *partition)
+static bool is_too_narrow(const struct model_world *w, uint32_t edge, uint32_t index)
 {
-    const struct model_world_stage *stage = &w->stages[partition->stage];
-    struct recoup_subtask producer;
+    const struct model_attempt *attempt = world_attempt(w, index);
+    struct recoup_stage consumer;
 
-    if (!w->config->stages[partition->stage].is_late_input ||
-        partition->subtask >= stage->parallelism) {
+    if (!w->config->stages[attempt->stage].is_late_input || attempt->overshoots) {
         return false;
     }
-    recoup_subtask(w->master.job, partition->stage, partition->subtask, &producer);
-    if (!producer.finished || producer.attempt != partition->attempt ||
-        world_attempt(w, (uint32_t)partition->attempt)->overshoots) {
-        return false;
-    }
-    for (uint32_t e = 0; e < stage->n_out_edges; e++) {
-        const struct recoup_edge_spec *edge = &w->edges[stage->out_edges[e]];
-        struct recoup_stage consumer;
+    recoup_stage(w->master.job, w->edges[edge].consumer, &consumer);
+    return overshoots(w, &w->edges[edge]) && consumer.finished < consumer.parallelism;
+}
 
-        recoup_stage(w->master.job, edge->consumer, &consumer);
-        if (overshoots(w, edge) && consumer.finished < consumer.parallelism) {
-            return true;
+// The JobManager describes each partition that it keeps, as it does for a deployment.
+static bool is_shared_unevenly(const struct model_world *w, uint32_t edge, uint32_t index)
+{
+    const struct model_attempt *attempt = world_attempt(w, index);
+
+    return shuffle_rejects_edge(w, edge) &&
+           !shuffle_is_given_up(w, edge, attempt->gid - w->stages[attempt->stage].gid_first,
+                                w->edges[edge].exchange == RECOUP_POINTWISE);
+}
+
+static bool is_recovered(const struct model_world *w, uint32_t index)
+{
+    const struct model_attempt *attempt = world_attempt(w, index);
+    const uint32_t subtask = attempt->gid - w->stages[attempt->stage].gid_first;
+    struct recoup_subtask producer = {0};
+
+    if (subtask < w->stages[attempt->stage].parallelism) {
+        recoup_subtask(w->master.job, attempt->stage, subtask, &producer);
+    }
+    return producer.finished && (uint32_t)producer.attempt == index;
+}
+
+void unrestored_partition_arrives(struct model_world *w, uint32_t index)
+{
+    const struct model_world_stage *stage = &w->stages[world_attempt(w, index)->stage];
+
+    // No recovery with a tier has failed in this way, and one that did would hide SHUFFLE-TIER.
+    for (uint32_t e = 0; !w->config->has_shuffle_tier && e < stage->n_out_edges; e++) {
+        const uint32_t edge = stage->out_edges[e];
+        const bool is_shared = w->config->rejects_shared_outputs && is_recovered(w, index) &&
+                               is_shared_unevenly(w, edge, index);
+
+        if ((is_shared || is_rejected_forward(w, edge, index) || is_too_narrow(w, edge, index)) &&
+            is_recovered(w, index) && shuffle_has_output(w, edge, index)) {
+            w->master.report_bug = is_shared ? MODEL_ROOT_SHARED_OUTPUT : MODEL_ROOT_FORWARD_EDGE;
+            recoup__job_corrupt_reports(w->master.job, false, true);
+            return;
         }
     }
-    return false;
 }
 
 void unrestored_report_arrives(struct model_world *w, const struct recoup_event *report)
 {
-    struct model_master_state *m = &w->master;
-
-    // No recovery with a tier has failed in this way, and one that did would hide SHUFFLE-TIER.
-    if (m->job == NULL || recoup_phase(m->job) != RECOUP_PHASE_WAITING ||
-        w->config->has_shuffle_tier) {
+    if (w->master.job == NULL || recoup_phase(w->master.job) != RECOUP_PHASE_WAITING) {
         return;
     }
     for (uint32_t i = 0; i < report->worker_report.n_partitions; i++) {
-        const struct recoup_partition *partition = &report->worker_report.partitions[i];
+        unrestored_partition_arrives(w, (uint32_t)report->worker_report.partitions[i].attempt);
+    }
+}
 
-        if (is_rejected(w, partition) || is_too_narrow(w, partition)) {
-            m->report_bug = MODEL_ROOT_FORWARD_EDGE;
-            recoup__job_corrupt_reports(m->job, false, true);
-            return;
+// --- the rest of a stage that restarts as a whole ------------------------------------------------
+
+// Whether a subtask reads pointwise from a recovered one. With `given_up`, only from one whose
+// output the recovery has not kept. It has not kept the size of that output either.
+static bool reads_recovered(const struct model_world *w, uint32_t gid, bool given_up)
+{
+    const struct model_world_stage *stage = &w->stages[world_stage_of(w, gid)];
+
+    for (uint32_t e = 0; e < stage->n_in_edges; e++) {
+        const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
+        const struct model_world_stage *producer = &w->stages[edge->producer];
+        uint32_t first = 0, count = 0;
+
+        if (edge->exchange == RECOUP_POINTWISE) {
+            recoup_pointwise_producers(producer->parallelism, stage->parallelism,
+                                       gid - stage->gid_first, &first, &count);
+        }
+        for (uint32_t i = first; i < first + count; i++) {
+            if (was_recovered(w, producer->gid_first + i) &&
+                (!given_up || shuffle_is_given_up(w, stage->in_edges[e], i, true))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+void unrestored_stage_restarts(struct model_world *w, uint32_t index)
+{
+    const struct model_world_stage *stage = &w->stages[index];
+
+    for (uint32_t gid = stage->gid_first; gid < stage->gid_first + stage->parallelism; gid++) {
+        w->subtasks[gid].lacks_size = reads_recovered(w, gid, true);
+    }
+}
+
+void unrestored_subtask_is_ready(struct model_world *w, uint32_t gid)
+{
+    w->subtasks[gid].lacks_size = false;
+    if (reads_recovered(w, gid, false)) {
+        w->master.has_met_unknown_size = true;
+        invariants_report(w, "T2", "H29", "%s restarts without its producer",
+                          w->config->stages[world_stage_of(w, gid)].name);
+    }
+}
+
+// DefaultScheduler treats any exception of a restart as fatal.
+void unrestored_tasks_restart(struct model_world *w)
+{
+    if (w->master.has_met_unknown_size) {
+        if (w->steps != NULL) {
+            steps_write(w, "fatal");
+        }
+        master_kill(w);
+    }
+}
+
+// VertexwiseSchedulingStrategy knows only the subtasks that its own master has scheduled.
+// Returns the attempt of a consumer that it would therefore schedule again, or MODEL_NONE.
+static uint32_t find_recovered_consumer(const struct model_world *w,
+                                        const struct recoup_edge_spec *edge, uint32_t index)
+{
+    const struct model_world_stage *consumer = &w->stages[edge->consumer];
+    uint32_t first = 0;
+    uint32_t count = consumer->blocked_inputs == 0 ? consumer->parallelism : 0;
+
+    if (edge->exchange == RECOUP_POINTWISE && count > 0) {
+        recoup_pointwise_consumers(w->stages[edge->producer].parallelism, count, index, &first,
+                                   &count);
+    }
+    for (uint32_t i = first; i < first + count; i++) {
+        if (was_recovered(w, consumer->gid_first + i) &&
+            w->subtasks[consumer->gid_first + i].waiting_for == 0) {
+            return w->subtasks[consumer->gid_first + i].attempt;
+        }
+    }
+    return MODEL_NONE;
+}
+
+static void fail_job(struct model_world *w, enum model_incident incident,
+                     enum model_root_cause root)
+{
+    if (w->steps != NULL) {
+        steps_write(w, "restart allowed=0 delay=0");
+    }
+    regions_abandon(w);
+    world_end_badly(w, MODEL_JOB_FAILED, incident_now(w, incident, root));
+}
+
+void unrestored_subtask_finishes(struct model_world *w, uint32_t gid)
+{
+    const uint32_t index = world_stage_of(w, gid);
+    const struct model_world_stage *stage = &w->stages[index];
+
+    if (w->master.has_met_unknown_size) {
+        fail_job(w, MODEL_INCIDENT_SIZE_UNKNOWN, MODEL_ROOT_TWICE);
+    }
+    for (uint32_t e = 0; regions_apply(w) && e < stage->n_out_edges && !w->ended; e++) {
+        const uint32_t consumer =
+            find_recovered_consumer(w, &w->edges[stage->out_edges[e]], gid - stage->gid_first);
+
+        if (consumer != MODEL_NONE) {
+            fail_job(w, MODEL_INCIDENT_CONSUMER_FINISHED, invariants_stale_consumer(w, consumer));
         }
     }
 }

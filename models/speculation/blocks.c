@@ -65,7 +65,8 @@ void blocks_release(struct model_world *w, uint32_t worker)
         return;
     }
     // The timer that ends blocks has the interval of the checks, and starts just before them.
-    const int64_t seen_ns = speculation_tick_ns(w, w->now_ns + 1) - config->check_interval_ns;
+    const int64_t after_ns = w->speculation.checked_ns == w->now_ns ? w->now_ns + 1 : w->now_ns;
+    const int64_t seen_ns = speculation_tick_ns(w, after_ns) - config->check_interval_ns;
     const int64_t until_ns = seen_ns + config->block_ns;
     block->until_ns = speculation_tick_ns(w, until_ns > w->now_ns ? until_ns : w->now_ns);
     if (block->until_ns < SIM_LAW_MAX) {
@@ -90,7 +91,8 @@ void blocks_clear(struct model_world *w)
 
 bool blocks_stall_job(const struct model_world *w)
 {
-    if (!w->speculation.has_lost_timer || !w->master.running || w->schedule.ready.count == 0) {
+    if (!w->speculation.has_lost_timer || !w->master.running ||
+        (w->schedule.ready.count == 0 && !copies_have_heir(w))) {
         return false;
     }
     for (uint32_t i = 0; i < w->config->cluster.workers; i++) {

@@ -47,16 +47,37 @@ uint64_t copies_find_batch(const struct model_world *w, int64_t *at_ns)
 void copies_add(struct model_world *w, uint32_t attempt)
 {
     const uint32_t gid = world_attempt(w, attempt)->gid;
-    struct model_contender *first = speculation_contender(w, w->subtasks[gid].attempt);
+    struct model_copy_request *request = &w->speculation.requests[gid];
     struct model_contender *copy = speculation_contender(w, attempt);
 
-    SIM_ASSERT(first->is_live && !first->is_copy);
-    copy->is_copy = copy->is_speculative = true;
-    copy->next = first->next;
-    first->next = attempt;
-    if (--w->speculation.requests[gid].count == 0) {
+    copy->is_speculative = true;
+    if (w->subtasks[gid].attempt == MODEL_NONE) {
+        splits_hand_over(w, request->predecessor, attempt);
+        world_set_attempt(w, &w->subtasks[gid], attempt);
+    } else {
+        struct model_contender *first = speculation_contender(w, w->subtasks[gid].attempt);
+
+        SIM_ASSERT(first->is_live && !first->is_copy);
+        copy->is_copy = true;
+        copy->next = first->next;
+        first->next = attempt;
+    }
+    if (--request->count == 0) {
         bitset_remove(&w->speculation.wanted, gid);
     }
+}
+
+bool copies_have_heir(const struct model_world *w)
+{
+    const struct model_bitset *wanted = &w->speculation.wanted;
+
+    for (uint32_t gid = bitset_first(wanted); gid != MODEL_BITSET_END;
+         gid = bitset_next(wanted, gid + 1)) {
+        if (w->subtasks[gid].state == MODEL_SUBTASK_READY) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool copies_is_live(const struct model_world *w, uint32_t attempt)
@@ -115,13 +136,15 @@ static void discard_copies(struct model_world *w, uint32_t gid, enum model_cause
     }
 }
 
-void copies_decide(struct model_world *w, uint32_t winner)
+bool copies_decide(struct model_world *w, uint32_t winner)
 {
     if (speculation_contender(w, winner)->is_copy) {
         copies_promote(w, winner);
     }
+    const bool has_loser = speculation_contender(w, winner)->next != MODEL_NONE;
     splits_all_read(w, winner);
     discard_copies(w, world_attempt(w, winner)->gid, MODEL_CAUSE_SPECULATION);
+    return has_loser;
 }
 
 void copies_cancel(struct model_world *w, uint32_t gid, enum model_cause cause)
@@ -130,13 +153,32 @@ void copies_cancel(struct model_world *w, uint32_t gid, enum model_cause cause)
     speculation_forget(w, w->subtasks[gid].attempt);
 }
 
+// Flink does not reset a subtask while one of its executions waits for a slot.
+static bool leave_to_heir(struct model_world *w, uint32_t attempt)
+{
+    const uint32_t gid = world_attempt(w, attempt)->gid;
+
+    if (!bitset_has(&w->speculation.wanted, gid) || !regions_apply(w)) {
+        return false;
+    }
+    speculation_forget(w, attempt);
+    worker_vacate(w, attempt);
+    w->speculation.requests[gid].predecessor = attempt;
+    w->subtasks[gid].state = MODEL_SUBTASK_READY;
+    w->subtasks[gid].attempt = MODEL_NONE;
+    return true;
+}
+
 bool copies_survive(struct model_world *w, uint32_t attempt)
 {
     const struct model_subtask *subtask = &w->subtasks[world_attempt(w, attempt)->gid];
     const struct model_contender *failed = speculation_contender(w, attempt);
 
-    if (!failed->is_live || (!failed->is_copy && failed->next == MODEL_NONE)) {
+    if (!failed->is_live) {
         return false;
+    }
+    if (!failed->is_copy && failed->next == MODEL_NONE) {
+        return leave_to_heir(w, attempt);
     }
     if (!failed->is_copy) {
         copies_promote(w, failed->next);

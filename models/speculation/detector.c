@@ -360,7 +360,6 @@ void speculation_check(struct model_world *w, uint64_t incarnation)
         return;
     }
     s->due_ns = INT64_MAX;
-    s->checked_ns = w->now_ns;
     if (w->steps != NULL) {
         steps_write(w, "slow-check");
     }
@@ -369,6 +368,7 @@ void speculation_check(struct model_world *w, uint64_t incarnation)
             recount(w, i);
         }
     }
+    s->checked_ns = w->now_ns; // this check renews no block of an attempt that it has acquitted
     for (uint64_t i = 0; i < sim_chunks_count(&s->suspects); i++) {
         const uint32_t attempt = *(uint32_t *)sim_chunks_at(&s->suspects, i);
         const int64_t slow_ns = judge(w, attempt);

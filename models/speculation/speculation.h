@@ -6,6 +6,8 @@
 //
 // An attempt is *live* while its master waits for it. One live attempt of a subtask is its
 // `attempt`, and owns its splits. The others are its *copies*, whichever was deployed first.
+// If the last one fails while a copy waits for a slot, that copy is its *heir*. The subtask is then
+// READY, but is deployed with the other copies of its check, and not from the ready set.
 //
 // Nothing here may be called unless config->speculation.enabled.
 #ifndef RECOUP_MODELS_SPECULATION_H
@@ -32,6 +34,7 @@ struct model_contender { // one for each attempt, at the same index
     bool is_speculative; // it was deployed as a copy
     bool is_suspect;     // it is in the list of suspects
     bool is_slow;        // a check has found it slow, so it keeps its node blocked
+    bool holds_all_to_all, holds_pointwise; // it has won, but keeps these inputs (shuffle.h)
     bool has_all_splits; // the enumerator has told it that none is left
 };
 
@@ -55,6 +58,7 @@ struct model_node_block {
 struct model_copy_request { // of a subtask that is `wanted`
     int64_t at_ns;          // the check that has made it
     uint32_t count;
+    uint32_t predecessor; // of an heir: the failed attempt, which still has the subtask's splits
 };
 
 struct model_speculation_state {
@@ -122,18 +126,20 @@ void blocks_fail_job(struct model_world *w, uint64_t incarnation);
 void copies_want(struct model_world *w, uint32_t gid);
 // Finds the earliest check whose copies wait for slots, and returns their number.
 uint64_t copies_find_batch(const struct model_world *w, int64_t *at_ns);
-// Makes a deployed attempt a copy of its subtask's.
+// Answers a request with a deployed attempt, which becomes a copy or the heir.
 void copies_add(struct model_world *w, uint32_t attempt);
 // Whether the attempt is a live copy. Unlike the other functions, this needs no speculation.
 bool copies_is_live(const struct model_world *w, uint32_t attempt);
 // Exchanges the roles of a live copy and its subtask's attempt.
 void copies_promote(struct model_world *w, uint32_t attempt);
-// The live attempt has finished first. The others are cancelled.
-void copies_decide(struct model_world *w, uint32_t winner);
+// The live attempt has finished first. The others are cancelled. Returns whether any was deployed.
+bool copies_decide(struct model_world *w, uint32_t winner);
 // The active subtask is given up. Its copies are cancelled and lost for `cause`.
 void copies_cancel(struct model_world *w, uint32_t gid, enum model_cause cause);
-// Removes a failed attempt if its subtask has another, and returns whether it did.
+// Removes a failed attempt if its subtask has another or an heir, and returns whether it did.
 bool copies_survive(struct model_world *w, uint32_t attempt);
+// Whether some heir waits for its slot.
+bool copies_have_heir(const struct model_world *w);
 // Removes one copy of the subtask and returns it, or MODEL_NONE if it has none.
 uint32_t copies_take(struct model_world *w, uint32_t gid);
 

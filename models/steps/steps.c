@@ -337,14 +337,15 @@ void steps_record(struct model_world *w, const struct recoup__record *record, ui
 void steps_slot(struct model_world *w, uint32_t attempt, bool lacks_input)
 {
     const struct model_attempt *a = world_attempt(w, attempt);
-    const int64_t weight =
-        w->config->speculation.enabled ? speculation_contender(w, attempt)->weight : 0;
+    const struct model_contender *contender =
+        w->config->speculation.enabled ? speculation_contender(w, attempt) : NULL;
 
     steps_write(w,
                 "slot attempt=%" PRIu32 " stage=%" PRIu32 " subtask=%" PRIu32 " worker=%" PRIu32
                 " lacks-input=%d copy=%d weight=%" PRId64,
                 attempt, (uint32_t)a->stage, a->gid - w->stages[a->stage].gid_first, a->worker,
-                lacks_input, copies_is_live(w, attempt), weight);
+                lacks_input, contender != NULL && contender->is_speculative,
+                contender != NULL ? contender->weight : 0);
 }
 
 void steps_failure(struct model_world *w, uint32_t attempt, uint64_t missing)
@@ -441,6 +442,20 @@ void steps_check(struct model_world *w)
     }
     w->steps->phase = phase;
     w->steps->has_news = false;
+}
+
+void steps_recovered(struct model_world *w)
+{
+    for (const struct model_world_stage *stage = w->stages; stage < w->stages + w->config->n_stages;
+         stage++) {
+        for (uint32_t gid = stage->gid_first; gid < stage->gid_first + stage->parallelism; gid++) {
+            if (w->subtasks[gid].state == MODEL_SUBTASK_FINISHED &&
+                (stage->blocked_inputs > 0 || w->subtasks[gid].waiting_for > 0)) {
+                steps_write(w, "stale-consumer");
+                return;
+            }
+        }
+    }
 }
 
 static uint32_t finished_attempt(const struct model_world *w, uint32_t gid)

@@ -47,5 +47,7 @@ void steps_splits(struct model_world *w, const struct model_assignment_change *r
 void steps_check(struct model_world *w);
 // The run has ended.
 void steps_end(struct model_world *w);
+// A master begins to schedule. Notes if it has recovered a consumer without its producer.
+void steps_recovered(struct model_world *w);
 
 #endif

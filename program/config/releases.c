@@ -19,6 +19,10 @@ const struct flink_defect flink_aborts_transactions = {
 const struct flink_defect flink_spreads_forward_rows = {
     .releases = "Flink 1.20.0 to 1.20.5", .ranges = {{{120, 0}, {120, 5}}}};
 
+const struct flink_defect flink_rejects_shared_outputs = {
+    .releases = "Flink 1.20.6, 2.3.1, 2.4.0 and their successors",
+    .ranges = {{{120, 6}, {120, FLINK_ANY_PATCH}}, {{203, 1}, {299, FLINK_ANY_PATCH}}}};
+
 // Returns the digits of the patch number, or NULL.
 static const char *find_patch(const char *text)
 {

@@ -38,6 +38,8 @@ extern const struct flink_defect flink_skips_final_commit;
 extern const struct flink_defect flink_aborts_transactions;
 // After a replay, a forward producer spreads its rows over subpartitions that nobody reads.
 extern const struct flink_defect flink_spreads_forward_rows;
+// A producer cannot be deployed or recovered once the consumers of an output differ in parallelism.
+extern const struct flink_defect flink_rejects_shared_outputs;
 
 // The first release in a text such as "1.20.2", "1.20" or "flink-2.3".
 struct flink_release flink_release_read(const char *text);

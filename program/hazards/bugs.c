@@ -146,6 +146,11 @@ static const struct hazard_bug bugs[] = {
      .change = "Start this timer only after the JobMaster has started, and leave recovered "
                "subtasks out of the baseline for slow subtasks.",
      .scenario = "speculation-hang"},
+    {.rule = "SHARED-OUTPUT",
+     .methods = {"Execution#createResultPartitionDeploymentDescriptor"},
+     .versions = "1.20.6 and 2.4.0",
+     .change = "Do not ask for the consumers' common parallelism if Flink decides it for each.",
+     .scenario = "shared-output"},
     {.rule = "INPUT-TWICE",
      .methods =
          {"DefaultBatchJobRecoveryHandler#determineVerticesForResetAfterRestoreOpCoordinator"},

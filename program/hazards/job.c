@@ -6,6 +6,7 @@
 #include "config/config.h"
 #include "loader/scenario.h"
 #include "models/heap.h"
+#include "models/master/edges.h"
 #include "models/report_race.h"
 #include "sim/assert.h"
 #include "sim/time_units.h"
@@ -309,6 +310,7 @@ static void describe_properties(const struct model_config *config, struct hazard
     }
     add_if(job, JOB_EQUAL_DURATIONS, is_parallel && !has_spread);
     add_if(job, JOB_FORBIDS_SPECULATION, config->forbids_speculation);
+    add_if(job, JOB_SHARED_OUTPUT, model_find_sharing(config) == MODEL_SHARING_UNEVEN);
     add_if(job, JOB_CACHE, config->caches_result);
     add_if(job, JOB_CHANGING_NAME, config->changes_name);
     add_if(job, JOB_UNRECORDED_STAGES, !is_recorded);

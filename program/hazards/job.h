@@ -51,6 +51,7 @@ enum hazard_property {
     JOB_REPLACING_COMMITTER, // a second commit of it replaces the same keys
     JOB_COLLECTED_WRITER,    // a coordinator commits its files whenever all subtasks have finished
     JOB_FORBIDS_SPECULATION, // a source fails under it
+    JOB_SHARED_OUTPUT,       // its consumers may get different parallelisms from Flink
     JOB_PROPERTY_COUNT
 };
 

@@ -102,6 +102,146 @@ class Restarts(Case):
         self.assertEqual(self.first_slots('--set=profile=hardened')[2], 10)
 
 
+class Decisions(Case):
+    def outcome(self, *options):
+        """The job's state, and the name and event of its cause."""
+        done = self.recoup('--format=json', *options)
+        self.assertIn(done.returncode, (0, 1), done.stdout + done.stderr)
+        result = json.loads(done.stdout)
+        cause = result['job']['cause'] or {}
+        return result['job']['state'], cause.get('name'), cause.get('event')
+
+    def write(self, stages, faults, cluster='{workers: 3, slots: 1, deploy: 0 s, restart: 5 s}'):
+        head = JOB.partition('job:\n  stages')[0].replace('delay: 60 s', 'delay: 1 s')
+        self.job.write_text(head.replace('{workers: 2, slots: 1, deploy: 0 s}', cluster)
+                            + '  high-availability.type: zookeeper\n'
+                            + '  cluster.registration.initial-timeout: 10 s\n'
+                            + '  taskmanager.registration.timeout: 1 d\n'
+                            + '  execution.batch.job-recovery.snapshot.min-pause: 0 s\n'
+                            + f'job:\n  stages: [{", ".join(stages)}]\nfaults: [{faults}]\n')
+
+
+class SharedOutput(Decisions):
+    STAGES = ('{name: read, parallelism: 1, duration: 10 s}',
+              '{name: narrow, parallelism: auto, recorded-parallelism: 1, duration: 1 min, '
+              'inputs: [read]}',
+              '{name: wide, parallelism: auto, recorded-parallelism: 2, duration: 1 min, '
+              'inputs: [read]}')
+    LOSS = '{at: 30 s, kill: worker}'
+    CLUSTER = '{workers: 1, slots: 3, restart: 5 s}'
+    REJECTED = ('FAILED', 'SHARED-OUTPUT', 'output-rejected')
+
+    def test_only_some_releases_reject_it(self):
+        self.write(self.STAGES, self.LOSS, self.CLUSTER)
+        for release, is_affected in (('1.20.5', False), ('1.20.6', True), ('2.2.1', False),
+                                     ('2.3.0', False), ('2.3.1', True), ('2.4.0', True)):
+            self.assertEqual(self.outcome(f'--set=flink-release={release}'),
+                             self.REJECTED if is_affected else ('FINISHED', None, None), release)
+
+    def test_an_unknown_patch_release_does_not_pass(self):
+        self.write(self.STAGES, self.LOSS, self.CLUSTER)
+        self.assertEqual(self.outcome(), self.REJECTED)
+
+    def test_equal_parallelisms_and_separate_outputs_are_safe(self):
+        for old, new in (('parallelism: 2', 'parallelism: 1'),
+                         ('10 s', '10 s, separate-outputs: true')):
+            self.write([stage.replace(old, new) for stage in self.STAGES], self.LOSS, self.CLUSTER)
+            self.assertEqual(self.outcome()[0], 'FINISHED', new)
+
+    def test_endless_restarts_soon_count_as_a_hang(self):
+        self.write(self.STAGES, self.LOSS, self.CLUSTER)
+        endless = ('--set=restart-strategy.fixed-delay.attempts=2147483647',
+                   '--set=restart-strategy.fixed-delay.delay=0s', '--set=events-max=100000')
+        self.assertEqual(self.outcome(*endless),
+                         ('TIMEOUT', 'SHARED-OUTPUT', 'restarted-endlessly'))
+
+    def test_a_recovery_fails_too(self):
+        self.write(self.STAGES, '{at: 30 s, kill: master}')
+        self.assertEqual(self.outcome(), self.REJECTED)
+
+    def test_that_failure_hangs_a_job_with_an_undecided_consumer(self):
+        self.write((*self.STAGES[:2], self.STAGES[2].replace('[read]', '[read, narrow]')),
+                   '{at: 30 s, kill: master}')
+        self.assertEqual(self.outcome(), ('TIMEOUT', 'SHARED-OUTPUT', 'restart-aborted'))
+
+    def test_a_consumer_that_flink_has_not_created_does_not_count(self):
+        self.write((*self.STAGES[:2], self.STAGES[2].replace('[read]', '[read, narrow]')),
+                   self.LOSS, self.CLUSTER)
+        self.assertEqual(self.outcome('--set=profile=flink-2.4'), self.REJECTED)
+        self.assertEqual(self.outcome('--set=profile=flink-2.4',
+                                      '--set=execution.batch.job-recovery.enabled=false')[0],
+                         'FINISHED')
+
+
+class AfterRecovery(Decisions):
+    UNEVEN = 'duration: {trace: uneven.csv, column: s, unit: s}'
+    FAULTS = '{at: 40 s, kill: master}, {at: 120 s, terminate: worker, target: 1}'
+
+    def setUp(self):
+        super().setUp()
+        (self.folder / 'uneven.csv').write_text('s\n10\n200\n')
+
+    def test_a_repeated_start_hangs_the_job(self):
+        self.write(('{name: map, parallelism: 2, duration: 1 min}',),
+                   '{on: store.flush, nth: 1, fail: EIO}, {at: 30 s, kill: master}')
+        self.assertEqual(self.outcome(), ('TIMEOUT', 'WRITE-ERROR', 'stage-start-repeated'))
+
+    def test_a_finished_consumer_fails_the_job(self):
+        stages = ('{name: read, parallelism: 2, duration: 10 s, '
+                  'source: {splits: 2, assignment: fixed, batch-snapshot: false}}',
+                  f'{{name: map, parallelism: 2, {self.UNEVEN}, '
+                  'inputs: [{from: read, exchange: pointwise}]}')
+        self.write(stages, self.FAULTS)
+        self.assertEqual(self.outcome(), ('FAILED', 'TWICE', 'finished-consumer-scheduled'))
+        self.write([stage.replace('false', 'true') for stage in stages], self.FAULTS)
+        self.assertEqual(self.outcome()[0], 'FINISHED')
+
+    def test_an_input_of_unknown_size_ends_the_jobmanager(self):
+        self.write(('{name: read, parallelism: 2, duration: 10 s}',
+                    '{name: map, parallelism: 2, duration: 10 s, '
+                    'coordinator: {batch-snapshot: false}, '
+                    'inputs: [{from: read, exchange: pointwise}]}',
+                    f'{{name: write, parallelism: 2, {self.UNEVEN}, '
+                    'inputs: [{from: map, exchange: pointwise}]}'), self.FAULTS)
+        self.assertEqual(len(self.steps('fatal')), 1)
+        self.assertEqual(len(self.steps('crash')), 2)
+
+
+class Copies(Decisions):
+    OPTIONS = ('--set=execution.batch.speculative.enabled=true',
+               '--set=execution.batch.speculative.block-slow-node-duration=0s',
+               '--set=slow-task-detector.execution-time.baseline-ratio=0.3',
+               '--set=slow-task-detector.execution-time.baseline-lower-bound=20s')
+
+    def write_trace(self, *seconds):
+        (self.folder / 'trace.csv').write_text('\n'.join(('s', *map(str, seconds), '')))
+        return f'parallelism: {len(seconds)}, duration: {{trace: trace.csv, column: s, unit: s}}'
+
+    def test_a_waiting_copy_replaces_a_failed_attempt_without_a_restart(self):
+        self.write((f'{{name: map, {self.write_trace(10, 100, 100)}}}',),
+                   '{at: 60 s, terminate: worker, target: 1}',
+                   '{workers: 2, slots: 1, deploy: 0 s, restart: 5 s}')
+        self.assertEqual(len(self.steps('fail-alone', *self.OPTIONS)), 1)
+        self.assertEqual(self.steps('restart-timer', *self.OPTIONS), [])
+        self.assertEqual(self.outcome(*self.OPTIONS)[0], 'FINISHED')
+
+    def test_copies_that_need_more_slots_than_there_are_hang_the_job(self):
+        self.write((f'{{name: map, {self.write_trace(10, 100, 100)}}}',),
+                   '{at: 60 s, terminate: worker, target: 1}',
+                   '{workers: 2, slots: 1, deploy: 0 s, restart: 5 s}')
+        key = 'execution.batch.speculative.max-concurrent-executions'
+        self.assertEqual(self.outcome(*self.OPTIONS, f'--set={key}=4'),
+                         ('TIMEOUT', key, 'copies-stalled'))
+
+    def test_a_cancelled_copy_keeps_the_inputs_of_its_stage(self):
+        self.write(('{name: read, parallelism: 1, duration: 10 s}',
+                    f'{{name: map, {self.write_trace(10, 100, 110)}, inputs: [read]}}'), '',
+                   '{workers: 2, slots: 3, deploy: 0 s}')
+        self.assertEqual(len(self.steps('release')), 1)
+        self.assertEqual(self.steps('release', *self.OPTIONS), [])
+        self.assertEqual(self.outcome(*self.OPTIONS)[0], 'FINISHED')
+
+
 class FakeMachine:
     release = '1.20.6'
 
@@ -115,7 +255,7 @@ class FakeMachine:
 
 class Driver(Case):
     SAME = Verdict('same')
-    KNOWN = Verdict('known', 'shared-output', 10**9, 'the state of the job')
+    KNOWN = Verdict('known', 'early-release', 10**9, 'the state of the job')
 
     def replay(self, *verdicts, accepts_known=False, **request):
         """The exit code and the screen."""
@@ -146,7 +286,7 @@ class Driver(Case):
     def test_accepting_known_differences_hides_no_other(self):
         code, screen = self.replay(self.KNOWN, accepts_known=True)
         self.assertEqual(code, 0)
-        self.assertIn('1 run had the known difference shared-output', screen)
+        self.assertIn('1 run had the known difference early-release', screen)
         self.assertEqual(self.replay(self.KNOWN, Verdict('different', 'end'),
                                      accepts_known=True)[0], 1)
 

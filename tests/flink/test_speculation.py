@@ -189,8 +189,8 @@ class Sweep(Speculation):
 class Blocks(Speculation):
     def test_a_blocked_node_gets_no_attempt_until_its_block_ends(self):
         second = {'name': 'b', 'parallelism': 4, 'duration': '100 s', 'inputs': ['a']}
-        # The last check sees the slow attempt at 250 s. A free slow node takes a subtask of b.
-        for block, duration_s in ('1 min', 560), ('2 min', 450), ('0 s', 500):
+        # The last check sees the slow attempt at 249 s. A free slow node takes a subtask of b.
+        for block, duration_s in ('1 min', 559), ('2 min', 450), ('0 s', 500):
             self.given([EVEN, second], [SLOW], {BLOCK: block})
             self.attempts()
             self.assertEqual(self.cost()[0], duration_s, block)

@@ -64,6 +64,13 @@ static const struct simulated {
      {"job.stages=[{name: a, parallelism: auto, recorded-parallelism: 4, duration: 10 min}, "
       "{name: b, parallelism: auto, recorded-parallelism: 4, forward: true, duration: 1 s, "
       "inputs: [{from: a, exchange: pointwise}]}]"}},
+    {"SHARED-OUTPUT",
+     BAD_OUTCOME,
+     true,
+     {"flink-release=1.20.6",
+      "job.stages=[{name: a, parallelism: 4, duration: 5 min}, "
+      "{name: b, parallelism: auto, recorded-parallelism: 2, duration: 20 min, inputs: [a]}, "
+      "{name: c, parallelism: auto, recorded-parallelism: 4, duration: 20 min, inputs: [a]}]"}},
     {"OVERWRITE",
      BAD_OUTCOME,
      true,

@@ -295,7 +295,7 @@ class CombinedFaults(unittest.TestCase):
 
     def test_power_loss_takes_snapshot(self):
         report = json.loads(run("power-loss-takes-snapshot", "--format", "json").stdout)
-        self.assertEqual(report["job"]["outcome"], "wrong-output")
+        self.assertEqual(report["job"]["cause"]["name"], "LOG-DAMAGE")
         self.assertLessEqual({("N3", "H9"), ("T10", "H9")},
                              {(f["invariant"], f["hazard"]) for f in report["findings"]})
 

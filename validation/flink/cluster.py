@@ -27,6 +27,10 @@ from plan import Fault, Plan, size
 from services import (JVM_OPTIONS, LOCAL, START_LIMIT_S, Services, answers, environment, fetch,
                       free_port)
 
+# Without these, Flink's servers listen on all interfaces, also in a MiniCluster.
+LOCAL_ADDRESSES = dict.fromkeys(
+    ('jobmanager.rpc.address', 'jobmanager.bind-host', 'rest.address', 'rest.bind-address',
+     'taskmanager.host', 'taskmanager.bind-host'), LOCAL)
 TOGETHER = 6  # workers that start at a time: they share the processors
 OPENED = ('java.lang', 'java.lang.reflect', 'java.io', 'java.net', 'java.nio', 'java.text',
           'java.time', 'java.util', 'java.util.concurrent', 'java.util.concurrent.atomic',
@@ -209,7 +213,7 @@ class OneProcess(Cluster):
     """Masters and workers in one process; a master fails by hand (OneProcess.java)."""
 
     def start(self) -> None:
-        self.config |= {'rest.port': '0', 'rest.bind-port': '0', 'rest.address': LOCAL,
+        self.config |= {'rest.port': '0', 'rest.bind-port': '0', **LOCAL_ADDRESSES,
                         'taskmanager.memory.network.min': '96m',
                         'taskmanager.memory.network.max': '96m',
                         'taskmanager.network.sort-shuffle.min-buffers': '8',
@@ -266,9 +270,7 @@ class Processes(Cluster):
         self.exits: list[dict[str, float]] = []  # of the JobManagers that received a signal
         self.due: list[tuple[int, Callable[[], object]]] = []  # when, what
         slots = plan.values['cluster.slots']
-        self.config |= {'jobmanager.rpc.address': LOCAL, 'jobmanager.bind-host': LOCAL,
-                        'rest.address': LOCAL, 'rest.bind-address': LOCAL,
-                        'taskmanager.host': LOCAL, 'taskmanager.bind-host': LOCAL,
+        self.config |= {**LOCAL_ADDRESSES,
                         'taskmanager.cpu.cores': f'{slots}.0',
                         'pekko.startup-timeout': f'{START_LIMIT_S} s',
                         'web.exception-history-size': '1000',

@@ -155,7 +155,7 @@ def resolved(recoup: pathlib.Path, scenario: pathlib.Path) -> tuple[dict[str, st
     """Every value of a scenario by path, and Flink's keys that it sets."""
     done = subprocess.run([str(recoup), 'lint', str(scenario), '--format', 'json'],
                           capture_output=True, text=True, check=False)
-    if done.returncode:
+    if not done.stdout.startswith('{'):  # most experiments break a rule on purpose
         raise SimulationError(done.stderr.strip())
     entries = json.loads(done.stdout)['values']
     values = {entry['path']: entry['value'] for entry in entries}

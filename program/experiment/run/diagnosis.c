@@ -32,8 +32,9 @@ static const char *const incidents[MODEL_INCIDENT_COUNT] = {
     [MODEL_INCIDENT_TASKMANAGER_DISCONNECTED] = "a TaskManager disconnected from the JobManager",
     [MODEL_INCIDENT_TIER_REJECTED_READ] =
         "the shuffle tier refused to serve a partition of the previous JobManager",
-    [MODEL_INCIDENT_RESTARTED_ENDLESSLY] =
-        "subtasks were still failing at each start, because the shuffle tier refused their inputs",
+    [MODEL_INCIDENT_RESTARTED_ENDLESSLY] = "subtasks were still failing at each start",
+    [MODEL_INCIDENT_OUTPUT_REJECTED] =
+        "a producer could not run again, because the consumers of its output differ in parallelism",
     [MODEL_INCIDENT_OPERATOR_RESUBMITTED] =
         "the job failed and left rows, and the Kubernetes operator submitted it again",
     [MODEL_INCIDENT_PARTITION_RELEASED] = "the job lost a partition that it still needed",
@@ -47,6 +48,16 @@ static const char *const incidents[MODEL_INCIDENT_COUNT] = {
         "the JobManager blocked the last node as slow, and never ended a block",
     [MODEL_INCIDENT_SLOTS_REFUSED] =
         "the job's slot requests timed out, because it had blocked all nodes as slow for good",
+    [MODEL_INCIDENT_CONSUMER_FINISHED] =
+        "a producer finished again, and Flink failed the job when it scheduled a finished consumer",
+    [MODEL_INCIDENT_SIZE_UNKNOWN] =
+        "Flink failed the job, because it restarted a subtask without its recovered input",
+    [MODEL_INCIDENT_START_REPEATED] =
+        "the new JobManager read the start of a stage twice, and never scheduled a subtask",
+    [MODEL_INCIDENT_RESTART_ABORTED] =
+        "the recovery failed, and the new JobManager lacked an input's size to restart the job",
+    [MODEL_INCIDENT_COPIES_STALLED] =
+        "a subtask had only a speculative copy left, which still waited for slots",
     [MODEL_INCIDENT_STALLED] = "the job had nothing left to run, but had not finished",
     [MODEL_INCIDENT_NO_TASKMANAGER] = "the job was still waiting for a TaskManager",
     [MODEL_INCIDENT_LIMIT_REACHED] = "the simulation reached its limit",
@@ -88,6 +99,8 @@ static const struct {
 } settings[MODEL_ROOT_COUNT] = {
     [MODEL_ROOT_WORKER_RESTART] = {"lost TaskManagers are never replaced",
                                    "Set cluster.restart to the time that a replacement takes."},
+    [MODEL_ROOT_COPIES_MAX] = {"the speculative copies of one check need more slots than there are",
+                               "Lower max-concurrent-executions to 2, or add slots."},
     [MODEL_ROOT_STOP_AT] = {"the simulation stopped at its time limit while the job was running",
                             "Raise stop-at to see how the job ends."},
     [MODEL_ROOT_EVENTS_MAX] = {"the simulation stopped at its event limit",

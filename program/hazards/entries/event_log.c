@@ -399,8 +399,10 @@ static const struct hazard write_error = {
                    "snapshot blocks the log. A snapshot can fail when a TaskManager is lost, "
                    "and also in a healthy job (ZERO-PAUSE). A "
                    "later crash loses everything that finished since. Subtasks that were reset in "
-                   "the meantime can count as finished, and the job can hang as in FIRST-SECOND.",
-    .evidence = "Flink 1.20.5: 3 of 3. In one further run, a TaskManager loss caused it.",
+                   "the meantime can count as finished, and the job can hang as in FIRST-SECOND. "
+                   "It also hangs if a failed flush has written the start of a stage twice.",
+    .evidence = "Flink 1.20.5: 3 of 3. In one further run, a TaskManager loss caused it. On "
+                "1.20.6, a failed first flush hung 1 of 1 jobs.",
     .remedy = "Alert on the log message `Do not record events any more`.",
     .residual = "One failed write stops event logging for the rest of the run.",
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Features of Flink and of its connectors with which a job fails or hangs.
-#include "hazards/check.h"
+#include "hazards/releases.h"
 #include "loader/units.h"
 
 // --- PRECOMMIT-COMPACT ---------------------------------------------------------------------------
@@ -209,6 +209,55 @@ static const struct hazard speculation_source = {
     .fix = speculation_source_fix,
 };
 
+// --- SHARED-OUTPUT -------------------------------------------------------------------------------
+
+static bool shared_output_applies(struct hazard_check *check)
+{
+    const enum flink_exposure exposure = hazard_exposure_to(check, &flink_rejects_shared_outputs);
+
+    hazard_describe(check, KEY_AUTO_PARALLELISM,
+                    "Two stages whose parallelism Flink decides share an output. %s, its producer "
+                    "can then neither run again nor be recovered.%s",
+                    exposure == FLINK_AFFECTED ? "On this release" : "On the latest patch release",
+                    exposure == FLINK_AFFECTED
+                        ? ""
+                        : " If yours is older, state it with the scenario key " FLINK_RELEASE_KEY
+                          ".");
+    return hazard_job_has(&check->context->job, JOB_SHARED_OUTPUT) &&
+           exposure != FLINK_UNAFFECTED && hazard_value(check, KEY_AUTO_PARALLELISM).number != 0;
+}
+
+static const struct hazard shared_output = {
+    .name = "SHARED-OUTPUT",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
+    .numbers = "H56",
+    .defect = &flink_rejects_shared_outputs,
+    .severity = HAZARD_WARNING,
+    .title = "the producer of a shared output cannot run again",
+    .benefit = "Lets the producer of a shared output run again.",
+    .description =
+        "Two vertices share an output if they read it with the same partitioner, and Flink decides "
+        "the parallelism of both. Once it has given them different ones, or one to only one of "
+        "them, each deployment of the producer fails with \"Consumers must have the same "
+        "parallelism\". So does a recovery that needs its partitions. The job then fails, restarts "
+        "endlessly or hangs.",
+    .evidence = "A task failure with the failover strategy full failed a job on 1.20.6 and on "
+                "2.4.0, one run each. With equal parallelisms, it finished. After a JobManager "
+                "crash on 1.20.6, 2 of 2 jobs failed, and one with an undecided consumer hung. "
+                "Flink 2.3.1 was only replayed, and 1.20.5, 2.2.1 and 2.3.0 lack the check.",
+    .remedy = "Set " KEY_AUTO_PARALLELISM " to false and set parallelism.default in the client. "
+              "Alternatively, set the parallelism of those consumers.",
+    .cost = HAZARD_FIXED_PARALLELISM_COST,
+    .caveat = "In a scenario, consumers share an output unless their producer has "
+              "separate-outputs, or their inputs have different numbers in output. Stages that "
+              "use different keys need one of the two.",
+    .side_effects = HAZARD_FIXED_PARALLELISM_EFFECTS,
+    .has_policy = true,
+    .applies = shared_output_applies,
+    .fix = hazard_disable_auto_parallelism,
+};
+
 // The fix that turns speculative execution off makes the other one unnecessary.
 const struct hazard *const hazards_of_features[] = {&precommit_compact, &speculation_source,
-                                                    &speculation_hang, NULL};
+                                                    &speculation_hang, &shared_output, NULL};

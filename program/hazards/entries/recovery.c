@@ -451,9 +451,12 @@ static const struct hazard twice = {
     .description =
         "A recovery does not log which subtasks it reset, so the next recovery can count them as "
         "finished. Some splits are then missing and others are read twice. For a source without "
-        "batch snapshots, one failover and a lost TaskManager are enough.",
+        "batch snapshots, one failover and a lost TaskManager are enough. If a subtask then runs "
+        "again without its recovered consumer or producer, the job can fail instead, whatever its "
+        "restart strategy.",
     .evidence = "Flink 1.20.5: 2 of 2 with a source that assigns its splits in a different order "
-                "after a restart, and 1 of 5 with a fixed order.",
+                "after a restart, and 1 of 5 with a fixed order. On 1.20.6, a recovered consumer "
+                "failed 1 of 1 jobs. The failure for a recovered producer was only replayed.",
     .remedy = "After a second failure, check the job's output or run the job again.",
     .residual = "A second failure in the same run can lose or duplicate rows.",
 };

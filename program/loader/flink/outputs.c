@@ -86,14 +86,18 @@ static void find_late_inputs(const struct model_config *config, struct model_sta
     }
 }
 
-// Without a patch number, a forward edge loses its rows, and a sink commits.
+// Without a patch number, a forward edge loses its rows, a shared output fails, and a sink commits.
 static void follow_release(struct scenario_loader *loader, struct model_stage *stages)
 {
-    const struct model_config *config = &loader->draft.config;
+    struct model_config *config = &loader->draft.config;
     const bool keeps_rows =
         config->forgets_forward_groups && loader->flink == FLINK_1_20 &&
         scenario_exposure_to(loader, &flink_spreads_forward_rows) == FLINK_UNAFFECTED;
-    bool changes_runs = false;
+    bool changes_runs =
+        config->auto_parallelism.enabled && model_find_sharing(config) != MODEL_SHARING_NONE;
+    config->rejects_shared_outputs =
+        changes_runs &&
+        scenario_exposure_to(loader, &flink_rejects_shared_outputs) != FLINK_UNAFFECTED;
     for (struct model_stage *stage = stages; stage < stages + config->n_stages; stage++) {
         changes_runs = changes_runs || (keeps_rows && stage->forwards_rows) ||
                        stage->commit_lost_to == MODEL_ROOT_ICEBERG_EMPTY;

@@ -18,3 +18,4 @@ faults: [
   {at: 71%, kill: worker},
   {at: 73.2 s, partition: master}]
 stop-at: 2 d
+expect: {outcome: failed}

@@ -15,4 +15,4 @@ job: {stages: [
 faults: [
   {every: 90 s, count: 2, power-loss: master}]
 stop-at: 2 d
-expect: {findings: [S2, T10], allow: [known-issues]}
+expect: {outcome: failed, findings: [S2, T10], allow: [known-issues]}

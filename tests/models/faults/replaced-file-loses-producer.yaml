@@ -24,3 +24,4 @@ faults: [
   {at: 91%, kill: master}]
 seed: 548926
 stop-at: 2 d
+expect: {outcome: failed}

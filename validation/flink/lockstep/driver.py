@@ -188,5 +188,6 @@ def report(results: list[tuple[Run, Verdict]], release: str, accepts_known: bool
 
 def validate(request: Request, release: str | None, home: pathlib.Path | None) -> int:
     """Replays the runs on the jars in `home`, or else on those of a downloaded release."""
-    with Machine(home or install.Flink(release or default_release(request)).libraries) as machine:
+    home = home or install.Flink(release or default_release(request)).libraries
+    with Machine(home, len(request.seeds)) as machine:
         return report(replay_all(request, machine), machine.release, request.accepts_known)

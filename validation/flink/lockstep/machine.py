@@ -13,8 +13,10 @@ import install
 
 SOURCES = pathlib.Path(__file__).resolve().parent / 'src'
 JARS = ('flink-dist', 'flink-connector-files')
-# Most runs are short, so the JVM's optimizing compiler and its parallel collector do not pay.
-JVM_OPTIONS = ('-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Dlog4j2.level=OFF')
+JVM_OPTIONS = ('-XX:+UseSerialGC', '-Dlog4j2.level=OFF')
+# The JVM's optimizing compiler pays only for more runs than this.
+FEW_RUNS_MAX = 2000
+QUICK_START = '-XX:TieredStopAtLevel=1'
 
 
 @dataclasses.dataclass(frozen=True)
@@ -53,17 +55,19 @@ def compile_replay(jars: list[pathlib.Path]) -> pathlib.Path:
     inputs = [(str(path), path.stat().st_size, path.stat().st_mtime_ns) for path in sources + jars]
     name = hashlib.sha256(repr(inputs).encode()).hexdigest()[:16]
     return install.once(install.BUILD / 'lockstep' / name, lambda folder: install.call(
-        find_tool('javac'), *(f'-J{option}' for option in JVM_OPTIONS), '--release', 17,
-        '-proc:none', '-cp', os.pathsep.join(map(str, jars)), '-d', folder, *sources))
+        find_tool('javac'), *(f'-J{option}' for option in (QUICK_START, *JVM_OPTIONS)),
+        '--release', 17, '-proc:none', '-cp', os.pathsep.join(map(str, jars)), '-d', folder,
+        *sources))
 
 
 class Machine:
     """A JVM with the replay. It is started again if an error in Flink makes it exit."""
 
-    def __init__(self, home: pathlib.Path) -> None:
+    def __init__(self, home: pathlib.Path, runs: int = 1) -> None:
         jars = find_jars(home)
         class_path = os.pathsep.join(map(str, [compile_replay(jars), *jars]))
-        self.command = [find_tool('java'), *JVM_OPTIONS, '-cp', class_path, 'recoup.lockstep.Main']
+        options = (QUICK_START, *JVM_OPTIONS) if runs <= FEW_RUNS_MAX else JVM_OPTIONS
+        self.command = [find_tool('java'), *options, '-cp', class_path, 'recoup.lockstep.Main']
         self.errors = tempfile.TemporaryFile('w+')
         self.start()
 

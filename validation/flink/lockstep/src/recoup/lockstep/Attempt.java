@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.List;
 import org.apache.flink.runtime.execution.ExecutionState;
 import org.apache.flink.runtime.executiongraph.Execution;
+import org.apache.flink.runtime.executiongraph.SpeculativeExecutionVertex;
 import org.apache.flink.runtime.io.network.partition.ResultPartitionID;
 import org.apache.flink.runtime.jobmaster.slotpool.SingleLogicalSlot;
 
@@ -26,6 +27,14 @@ record Attempt(int stage, int worker, Execution execution, SingleLogicalSlot slo
 
     int subtask() {
         return execution.getParallelSubtaskIndex();
+    }
+
+    /** Whether Flink has reset the subtask since it began this attempt and its rivals. */
+    boolean wasReset() {
+        Execution original = rivals.get(0).execution();
+        return original.getVertex() instanceof SpeculativeExecutionVertex subtask
+                ? !subtask.isOriginalAttempt(original.getAttemptNumber())
+                : original.getVertex().getCurrentExecutionAttempt() != original;
     }
 
     boolean is(ExecutionState state) {

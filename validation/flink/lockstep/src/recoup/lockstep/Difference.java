@@ -25,6 +25,7 @@ final class Difference extends RuntimeException {
                         .filter(frame -> frame.startsWith("org.apache.flink.runtime"))
                         .findFirst().orElse("an unknown place"));
         topic = plain.topic;
+        knownCause = plain.knownCause;
     }
 
     /** Names a cause that differences.json describes. */

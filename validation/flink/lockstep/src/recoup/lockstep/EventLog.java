@@ -201,7 +201,7 @@ final class EventLog {
     }
 
     private final class Store extends FileSystemJobEventStore {
-        private final Map<Long, JobEvent> initialized = new TreeMap<>();
+        private final Map<Integer, JobEvent> initialized = new TreeMap<>();
 
         Store(Configuration config) throws IOException {
             super(storage.folder(), config);
@@ -216,7 +216,7 @@ final class EventLog {
         @Override
         public void writeEvent(JobEvent event, boolean closesFile) {
             if (event instanceof ExecutionJobVertexInitializedEvent stage) {
-                initialized.put(stage.getJobVertexId().getLowerPart(), event);
+                initialized.put(job.indexOf(stage.getJobVertexId()), event);
             } else {
                 submitInitialized();
                 submit(event, closesFile);

@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.flink.runtime.executiongraph.ExecutionAttemptID;
-import org.apache.flink.runtime.executiongraph.ExecutionJobVertex;
+import org.apache.flink.runtime.executiongraph.ExecutionVertex;
 import recoup.lockstep.Difference.Topic;
 
 /** The subtasks and splits as Recoup's JobManager sees them, compared with Flink's. */
@@ -37,14 +37,14 @@ final class Expectation {
     /** A recovery has decided the states that a JobManager has when it begins to schedule. */
     void compareSubtasks(JobManager flink, boolean hasJustRecovered) {
         for (int stage = 0; stage < job.size(); stage++) {
-            ExecutionJobVertex vertex = flink.vertex(stage);
-            int parallelism = vertex.isInitialized() ? vertex.getParallelism() : 0;
+            ExecutionVertex[] subtasks = flink.subtasks(stage);
+            int parallelism = subtasks.length;
             if (parallelism != states[stage].length) {
                 throw new Difference(Topic.SCHEDULING, "the parallelism of " + job.name(stage),
                         describe(parallelism), describe(states[stage].length));
             }
             for (int i = 0; i < parallelism; i++) {
-                String state = flink.state(vertex.getTaskVertices()[i]);
+                String state = flink.state(subtasks[i]);
                 if (!state.equals(states[stage][i])) {
                     throw new Difference(topic(state, states[stage][i], hasJustRecovered),
                             job.name(stage, i), state, states[stage][i]);
@@ -67,7 +67,7 @@ final class Expectation {
 
     void compareSplits(JobManager flink, Readers readers) {
         for (int stage = 0; stage < job.size(); stage++) {
-            if (job.splits(stage) > 0 && flink.vertex(stage).isInitialized()) {
+            if (job.splits(stage) > 0 && flink.subtasks(stage).length > 0) {
                 int pool = flink.enumerator(stage).poolSize() - readers.reserved(stage);
                 if (pool != pools[stage]) {
                     throw new Difference(Topic.OUTPUT,
@@ -80,7 +80,7 @@ final class Expectation {
     /** Counts how often the subtasks of a finished job have read each split. */
     void compareOutput(JobManager flink, Collection<Attempt> attempts, Step output) {
         int stage = output.index("stage");
-        Set<ExecutionAttemptID> counted = Arrays.stream(flink.vertex(stage).getTaskVertices())
+        Set<ExecutionAttemptID> counted = Arrays.stream(flink.subtasks(stage))
                 .map(subtask -> subtask.getCurrentExecutionAttempt().getAttemptId())
                 .collect(Collectors.toSet());
         BitSet read = new BitSet();

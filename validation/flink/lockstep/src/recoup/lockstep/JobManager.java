@@ -52,6 +52,7 @@ import org.apache.flink.runtime.scheduler.adaptivebatch.BatchJobRecoveryHandler;
 import org.apache.flink.runtime.scheduler.adaptivebatch.DefaultBatchJobRecoveryHandler;
 import org.apache.flink.runtime.scheduler.adaptivebatch.DummyBatchJobRecoveryHandler;
 import org.apache.flink.runtime.scheduler.adaptivebatch.VertexParallelismAndInputInfosDecider;
+import org.apache.flink.runtime.scheduler.strategy.SchedulingStrategy;
 import org.apache.flink.runtime.shuffle.NettyShuffleMaster;
 import org.apache.flink.runtime.shuffle.ShuffleMaster;
 import org.apache.flink.runtime.shuffle.ShuffleMasterContextImpl;
@@ -76,6 +77,7 @@ final class JobManager {
     private final JobMasterPartitionTracker tracker;
     private final AdaptiveBatchScheduler scheduler;
     private boolean hasScheduled;
+    private Exception fatalError;
 
     JobManager(Job job, Script script, TaskManagers taskManagers, EventLog log) throws Exception {
         this.job = job;
@@ -91,6 +93,40 @@ final class JobManager {
         shuffle.registerJob(reports);
         tracker = new JobMasterPartitionTrackerImpl(job.id(), shuffle, id -> Optional.of(gateway));
         scheduler = createScheduler(shuffle, clock);
+        catchFatalErrors();
+    }
+
+    /** An exception during a restart would end the replay's process too. */
+    private void catchFatalErrors() {
+        Object flink = Reflection.get(scheduler, "schedulingStrategy");
+        Map<String, Reflection.Answer> answers =
+                Reflection.delegate(SchedulingStrategy.class, flink);
+        Reflection.Answer restart = answers.get("restartTasks");
+        answers.put("restartTasks", arguments -> {
+            try {
+                return restart.to(arguments);
+            } catch (RuntimeException error) {
+                fatalError = error;
+                return null;
+            }
+        });
+        Reflection.set(scheduler, "schedulingStrategy",
+                Reflection.stub(SchedulingStrategy.class, answers));
+    }
+
+    boolean hasFatalError() {
+        return fatalError != null;
+    }
+
+    /** The last failure of the job or its JobManager, unless the replay has injected it. */
+    Optional<Throwable> ownFailure() {
+        Throwable failure =
+                fatalError != null ? fatalError : scheduler.getExecutionGraph().getFailureCause();
+        while (failure != null && failure.getCause() != null) {
+            failure = failure.getCause();
+        }
+        return Optional.ofNullable(failure).filter(cause -> cause.getStackTrace().length > 0
+                && !cause.getStackTrace()[0].getClassName().startsWith("recoup."));
     }
 
     private AdaptiveBatchScheduler createScheduler(ShuffleMaster<?> shuffle, Clock clock)
@@ -107,10 +143,17 @@ final class JobManager {
                 Map.of("createInstance", arguments -> slotAllocator()));
         JobStatusListener listener = Reflection.stub(JobStatusListener.class,
                 Map.of("jobStatusChanges", arguments -> null));
+        // The translation of a StreamGraph waits for its executor.
+        TaskQueue background = !job.createsStagesLate() ? main : new TaskQueue() {
+            @Override
+            public void execute(Runnable task) {
+                task.run();
+            }
+        };
         // The first candidate of a type is taken, so the order of the executors matters.
         return (AdaptiveBatchScheduler) Reflection.call(AdaptiveBatchSchedulerFactory.class,
-                "createScheduler", main, restarts.executor(), mainThread,
-                NOPLogger.NOP_LOGGER, job.graph(), new ExecutionConfig(), job.config(),
+                "createScheduler", background, restarts.executor(), mainThread,
+                NOPLogger.NOP_LOGGER, job.plan(), new ExecutionConfig(), job.config(),
                 getClass().getClassLoader(), new StandaloneCheckpointRecoveryFactory(),
                 new CheckpointsCleaner(), Release.timeout(Duration.ofDays(1)),
                 VoidBlobWriter.getInstance(),
@@ -156,16 +199,14 @@ final class JobManager {
         }
         BatchJobRecoveryHandler flink = Reflection.create(DefaultBatchJobRecoveryHandler.class,
                 new JobEventManager(log.store()), job.config(), job.id());
-        Map<String, Reflection.Answer> answers = new HashMap<>();
-        for (Method method : BatchJobRecoveryHandler.class.getMethods()) {
-            answers.put(method.getName(), arguments -> {
-                Object result = Reflection.invoke(method, flink, arguments);
-                if (method.getName().equals("initialize")) {
-                    Reflection.set(flink, "clock", clock);
-                }
-                return result;
-            });
-        }
+        Map<String, Reflection.Answer> answers =
+                Reflection.delegate(BatchJobRecoveryHandler.class, flink);
+        Reflection.Answer initialize = answers.get("initialize");
+        answers.put("initialize", arguments -> {
+            initialize.to(arguments);
+            Reflection.set(flink, "clock", clock);
+            return null;
+        });
         return Reflection.stub(BatchJobRecoveryHandler.class, answers);
     }
 
@@ -189,8 +230,16 @@ final class JobManager {
         return log;
     }
 
-    ExecutionJobVertex vertex(int stage) {
-        return scheduler.getExecutionJobVertex(Job.vertexId(stage));
+    /** The vertex of a stage, or null while Flink 2.x has not created it. */
+    private ExecutionJobVertex vertex(int stage) {
+        return scheduler.getExecutionGraph().getJobVertex(job.vertexId(stage));
+    }
+
+    /** A stage has none until Flink initializes it. */
+    ExecutionVertex[] subtasks(int stage) {
+        ExecutionJobVertex vertex = vertex(stage);
+        return vertex != null && vertex.isInitialized() ? vertex.getTaskVertices()
+                : new ExecutionVertex[0];
     }
 
     /** The enumerator that a source has now. */
@@ -242,6 +291,15 @@ final class JobManager {
         }
     }
 
+    /** The TaskManager of an attempt is gone. */
+    void loseSlot(Attempt attempt) {
+        if (withheld.containsKey(attempt.execution())) {
+            fail(attempt);
+        } else {
+            attempt.slot().release(new IOException("the TaskManager is lost"));
+        }
+    }
+
     void report(Attempt attempt, ExecutionState state, Throwable cause, IOMetrics metrics) {
         ExecutionAttemptID id = attempt.execution().getAttemptId();
         var accumulators = state != ExecutionState.FINISHED ? null
@@ -252,7 +310,7 @@ final class JobManager {
 
     void send(Attempt reader, OperatorEvent event) throws FlinkException {
         scheduler.deliverOperatorEventToCoordinator(reader.execution().getAttemptId(),
-                Job.operatorId(reader.stage()), event);
+                job.operatorId(reader.stage()), event);
     }
 
     void forgetPartitionsOf(ResourceID taskManager) {
@@ -264,7 +322,7 @@ final class JobManager {
         for (boolean hasRun = true; hasRun;) {
             hasRun = main.drain();
             for (int stage = 0; stage < job.size(); stage++) {
-                if (job.splits(stage) > 0) {
+                if (job.splits(stage) > 0 && vertex(stage) != null) {
                     var coordinator = vertex(stage).getSourceCoordinators().get(0);
                     hasRun |= ((TaskQueue) coordinator.getCoordinatorExecutor()).drain();
                 }

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 package recoup.lockstep;
 
-import java.io.IOException;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.flink.api.common.JobStatus;
 import org.apache.flink.runtime.execution.ExecutionState;
 import org.apache.flink.runtime.executiongraph.Execution;
-import org.apache.flink.runtime.executiongraph.ExecutionJobVertex;
 import org.apache.flink.runtime.executiongraph.ExecutionVertex;
 import org.apache.flink.runtime.executiongraph.IntermediateResult;
 import org.apache.flink.runtime.io.network.partition.PartitionNotFoundException;
@@ -31,6 +29,8 @@ final class Leadership {
     private boolean hasScheduled;
     private boolean isStopping;
     private boolean isSuspended;
+    private boolean hasSizesByChance;
+    private boolean hasStaleConsumer;
 
     Leadership(Job job, Script script, TaskManagers taskManagers, EventLog log) throws Exception {
         this.job = job;
@@ -114,6 +114,9 @@ final class Leadership {
             case "cancels-confirmed" -> confirmCancellations();
             case "restart-timer" -> flink.restarts().runUntil(step.timeNs());
             case "pause" -> pausedUntilNs = step.number("until");
+            case "fatal" -> compareProcess(true);
+            case "sizes-by-chance" -> hasSizesByChance = true;
+            case "stale-consumer" -> hasStaleConsumer = true;
             case "suspended-first" -> isSuspended = true;
             case "stop" -> {
                 isStopping = true;
@@ -125,9 +128,6 @@ final class Leadership {
 
     private void takeForAttempt(Step step) throws FlinkException {
         Attempt attempt = taskManagers.attempt(step);
-        if (step.kind().equals("fail") || step.kind().equals("slot-lost")) {
-            requireNoWaitingCopy(attempt);
-        }
         switch (step.kind()) {
             case "slot" -> deploy(step);
             case "run" -> run(attempt);
@@ -143,27 +143,15 @@ final class Leadership {
             }
             case "miss" ->
                     flink.report(attempt, ExecutionState.FAILED, missing(attempt, step), null);
-            case "slot-lost" -> attempt.slot().release(new IOException("the TaskManager is lost"));
+            case "slot-lost" -> flink.loseSlot(attempt);
             case "cancel" -> attempt.rivals()
                     .forEach(rival -> cancellations.put(rival, step.number("confirmed")));
             default -> throw new IllegalArgumentException("unknown step: " + step.kind());
         }
     }
 
-    private void requireNoWaitingCopy(Attempt failing) {
-        ExecutionVertex subtask = failing.execution().getVertex();
-        if (flink.waiting(subtask) != null) {
-            throw new Difference(new Difference(Topic.SPECULATION,
-                    job.name(failing.stage(), failing.subtask()), "continues with its copy",
-                    "restarts"), "waiting-copy");
-        }
-    }
-
     private void finish(Attempt winner, Step step) throws FlinkException {
         requireState(winner.stage(), winner.execution().getVertex(), "active");
-        if (winner.execution().getVertex().getCurrentExecutions().size() > 1) {
-            taskManagers.noteLoser(winner);
-        }
         if (winner.rivals().size() > 1) {
             Difference.require(Topic.SPECULATION, "the attempt that finishes first",
                     winner.execution().getState(), ExecutionState.RUNNING);
@@ -186,13 +174,14 @@ final class Leadership {
 
     private void deploy(Step step) {
         int stage = step.index("stage");
-        ExecutionJobVertex vertex = flink.vertex(stage);
-        if (!vertex.isInitialized() || step.index("subtask") >= vertex.getParallelism()) {
+        if (step.index("subtask") >= flink.subtasks(stage).length) {
             throw new Difference(Topic.SCHEDULING, job.name(stage, step.index("subtask")),
                     "not created", "ready");
         }
-        ExecutionVertex subtask = vertex.getTaskVertices()[step.index("subtask")];
-        requireState(stage, subtask, step.flag("copy") ? "active" : "ready");
+        ExecutionVertex subtask = flink.subtasks(stage)[step.index("subtask")];
+        if (!step.flag("copy")) {
+            requireState(stage, subtask, "ready");
+        }
         Execution execution = flink.waiting(subtask);
         if (execution == null) {
             throw new Difference(Topic.SPECULATION,
@@ -220,8 +209,7 @@ final class Leadership {
 
     /** The exception of a reader that does not find the output of a producer. */
     private PartitionNotFoundException missing(Attempt reader, Step step) {
-        ExecutionVertex producer =
-                flink.vertex(step.index("stage")).getTaskVertices()[step.index("subtask")];
+        ExecutionVertex producer = flink.subtasks(step.index("stage"))[step.index("subtask")];
         for (IntermediateResult input : reader.execution().getVertex().getJobVertex().getInputs()) {
             if (input.getProducer() == producer.getJobVertex()) {
                 return new PartitionNotFoundException(new ResultPartitionID(
@@ -241,10 +229,16 @@ final class Leadership {
         }
     }
 
+    private void compareProcess(boolean exitsInRecoup) {
+        Difference.require(Topic.FAILURES, "the JobManager's process",
+                flink.hasFatalError() ? "exits" : "goes on", exitsInRecoup ? "exits" : "goes on");
+    }
+
     private void check(String phase) {
         if (isSuspended) {
             return;
         }
+        compareProcess(false);
         JobStatus status = flink.scheduler().requestJobStatus();
         Difference.require(Topic.RECOVERY, "the wait for the TaskManagers",
                 status == JobStatus.RECONCILING ? "goes on" : "is over",
@@ -272,8 +266,17 @@ final class Leadership {
 
     /** Adds the cause to a difference, if Flink's state shows one. */
     RuntimeException explain(Difference difference) {
-        return isSuspended ? new Unsupported("race")
-                : Causes.explain(difference, flink.scheduler().getExecutionGraph(), !hasScheduled);
+        if (isSuspended) {
+            return new Unsupported("race");
+        }
+        if (hasSizesByChance && difference.topic() == Topic.FAILURES) {
+            return new Difference(difference, "size-order");
+        }
+        if (hasStaleConsumer && !hasScheduled) {
+            return new Difference(difference, "stale-consumer");
+        }
+        return flink.ownFailure().map(cause -> new Difference(difference, cause))
+                .orElse(difference);
     }
 
     boolean hasFinishedJob() {

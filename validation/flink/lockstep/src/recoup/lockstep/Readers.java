@@ -66,9 +66,7 @@ final class Readers {
 
     /** The splits that Recoup has set aside for a reader, and Flink still has in its pool. */
     int reserved(int stage) {
-        open.removeIf(range -> range.left() == 0 || range.reader.rivals().stream()
-                .map(Attempt::execution)
-                .noneMatch(one -> one.getVertex().getCurrentExecutions().contains(one)));
+        open.removeIf(range -> range.left() == 0 || range.reader.wasReset());
         return open.stream().filter(range -> range.reader.stage() == stage)
                 .mapToInt(Range::left).sum();
     }

@@ -11,6 +11,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -39,6 +40,15 @@ final class Reflection {
         };
         return type.cast(
                 Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    /** The answers of a stub that passes each call on. The interface has no overloads. */
+    static Map<String, Answer> delegate(Class<?> type, Object target) {
+        Map<String, Answer> answers = new HashMap<>();
+        for (Method method : type.getMethods()) {
+            answers.put(method.getName(), arguments -> invoke(method, target, arguments));
+        }
+        return answers;
     }
 
     /** Calls a static method. Each parameter gets the first candidate of its type. */

@@ -16,7 +16,9 @@ import org.apache.flink.runtime.jobgraph.IntermediateDataSet;
 import org.apache.flink.runtime.jobgraph.IntermediateDataSetID;
 import org.apache.flink.runtime.jobgraph.JobEdge;
 import org.apache.flink.runtime.jobgraph.JobVertex;
+import org.apache.flink.runtime.jobgraph.JobVertexID;
 import org.apache.flink.runtime.scheduler.adaptivebatch.DefaultVertexParallelismAndInputInfosDecider;
+import org.apache.flink.streaming.api.graph.StreamGraphHasherV2;
 
 /** What is called differently in Flink 1.20 and in Flink 2.x. */
 final class Release {
@@ -24,6 +26,13 @@ final class Release {
 
     static boolean isFlink1() {
         return FlinkVersion.current().toString().startsWith("1.");
+    }
+
+    /** On Flink 2.x, a vertex has the ID that a StreamGraph would derive from its name. */
+    static JobVertexID vertexId(int stage, String name) throws Exception {
+        return isFlink1() ? new JobVertexID(stage, 0) : new JobVertexID((byte[])
+                StreamGraphHasherV2.class.getMethod("generateUserSpecifiedHash", String.class)
+                        .invoke(null, name));
     }
 
     /** Flink 1.20 has a class of its own for durations. */

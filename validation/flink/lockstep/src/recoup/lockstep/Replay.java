@@ -14,7 +14,7 @@ final class Replay {
     private Leadership leader; // null until a JobManager has read its log
     private long logOpenedNs;
 
-    Replay(Script script) {
+    Replay(Script script) throws Exception {
         this.script = script;
         job = new Job(script);
         taskManagers = new TaskManagers(job, script);

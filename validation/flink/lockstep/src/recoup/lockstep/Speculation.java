@@ -15,6 +15,7 @@ import org.apache.flink.runtime.execution.ExecutionState;
 import org.apache.flink.runtime.executiongraph.Execution;
 import org.apache.flink.runtime.executiongraph.ExecutionGraph;
 import org.apache.flink.runtime.executiongraph.ExecutionVertex;
+import org.apache.flink.runtime.executiongraph.SpeculativeExecutionVertex;
 import recoup.lockstep.Difference.Topic;
 
 /**
@@ -128,13 +129,11 @@ final class Speculation {
 
     void compareCopies(Job job, JobManager flink) {
         for (int stage = 0; rule != null && stage < job.size(); stage++) {
-            if (!flink.vertex(stage).isInitialized()) {
-                continue;
-            }
-            for (ExecutionVertex subtask : flink.vertex(stage).getTaskVertices()) {
+            for (ExecutionVertex subtask : flink.subtasks(stage)) {
                 int index = subtask.getParallelSubtaskIndex();
-                boolean waits =
-                        flink.state(subtask).equals("active") && flink.waiting(subtask) != null;
+                Execution waiting = flink.waiting(subtask);
+                boolean waits = waiting != null && !((SpeculativeExecutionVertex) subtask)
+                        .isOriginalAttempt(waiting.getAttemptNumber());
                 Difference.require(Topic.SPECULATION, "a copy of " + job.name(stage, index),
                         describe(waits), describe(waitingInRecoup.contains(List.of(stage, index))));
             }

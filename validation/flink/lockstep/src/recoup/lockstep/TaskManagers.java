@@ -13,12 +13,14 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.apache.flink.runtime.clusterframework.types.AllocationID;
 import org.apache.flink.runtime.clusterframework.types.ResourceID;
+import org.apache.flink.runtime.execution.ExecutionState;
 import org.apache.flink.runtime.executiongraph.Execution;
+import org.apache.flink.runtime.executiongraph.ExecutionVertex;
 import org.apache.flink.runtime.executiongraph.IOMetrics;
+import org.apache.flink.runtime.executiongraph.IntermediateResultPartition;
 import org.apache.flink.runtime.executiongraph.ResultPartitionBytes;
 import org.apache.flink.runtime.io.network.partition.ResultPartitionID;
 import org.apache.flink.runtime.jobgraph.IntermediateResultPartitionID;
-import org.apache.flink.runtime.jobgraph.JobVertexID;
 import org.apache.flink.runtime.jobmanager.scheduler.Locality;
 import org.apache.flink.runtime.jobmanager.slots.TaskManagerGateway;
 import org.apache.flink.runtime.jobmaster.LogicalSlot;
@@ -33,6 +35,7 @@ import org.apache.flink.runtime.shuffle.PartitionWithMetrics;
 import org.apache.flink.runtime.shuffle.ShuffleDescriptor;
 import org.apache.flink.runtime.taskexecutor.TaskExecutorGateway;
 import org.apache.flink.runtime.taskmanager.TaskManagerLocation;
+import org.apache.flink.util.IterableUtils;
 import recoup.lockstep.Difference.Topic;
 
 /** The TaskManagers and their partitions, which outlive a JobManager. */
@@ -46,7 +49,6 @@ final class TaskManagers {
     private final Set<Integer> heldInRecoup = new HashSet<>();
     private final Set<Integer> dropped = new HashSet<>();
     private final Set<Integer> changed = new TreeSet<>(); // since the last comparison
-    private final Set<JobVertexID> readByLosers = new HashSet<>();
     private int firstOwn; // the first attempt of the present JobManager
     private int firstCompared;
 
@@ -64,12 +66,6 @@ final class TaskManagers {
     /** A failed recovery deletes the log, so nothing will ask for the earlier partitions again. */
     void recoveryFails() {
         firstCompared = attempts.size();
-    }
-
-    /** Flink is about to cancel another execution of the winner's subtask. */
-    void noteLoser(Attempt winner) {
-        winner.execution().getVertex().getJobVertex().getInputs()
-                .forEach(input -> readByLosers.add(input.getProducer().getJobVertexId()));
     }
 
     Attempt attempt(Step step) {
@@ -209,10 +205,22 @@ final class TaskManagers {
                 Difference difference = new Difference(topic,
                         "the partition of " + job.name(attempt.stage(), attempt.subtask()),
                         isHeld ? "released" : "kept", isHeld ? "kept" : "released");
-                throw !isHeld && readByLosers.contains(Job.vertexId(attempt.stage()))
-                        ? new Difference(difference, "kept-inputs") : difference;
+                throw isHeld && hasRestartedReader(attempt)
+                        ? new Difference(difference, "early-release") : difference;
             }
         }
         changed.clear();
+    }
+
+    /** Whether a reader of a shared output has been reset since it had finished. */
+    private static boolean hasRestartedReader(Attempt producer) {
+        ExecutionVertex subtask = producer.execution().getVertex();
+        return subtask.getProducedPartitions().values().stream()
+                .map(IntermediateResultPartition::getConsumerVertexGroups)
+                .filter(groups -> groups.size() > 1).flatMap(List::stream)
+                .flatMap(IterableUtils::toStream)
+                .map(subtask.getExecutionGraphAccessor()::getExecutionVertexOrThrow)
+                .anyMatch(reader -> reader.getExecutionState() != ExecutionState.FINISHED
+                        && reader.getCurrentExecutionAttempt().getAttemptNumber() > 0);
     }
 }
