@@ -552,6 +552,7 @@ struct model_config {
     struct sim_law scheduling_delay; // drawn once per run; precedes the start of every attempt
     int64_t preparation_ns;          // of the job by each new master: main() and listing the inputs
     bool rejects_shared_outputs;     // Flink does, once their consumers differ in parallelism
+    bool assumes_latest_patch;       // earlier patch releases would not; no run reads this
     bool forgets_forward_groups; // Flink 1.20's replay does not restore their parallelism
     // Flink 2.x without job recovery creates a vertex only after all its producers have finished.
     bool creates_stages_late;

@@ -57,8 +57,8 @@
     X(SHUFFLE_TIER, "SHUFFLE-TIER", true)                                                          \
     X(SPECULATION_SOURCE, "SPECULATION-SOURCE", true)                                              \
     X(SHARED_OUTPUT, "SHARED-OUTPUT", true)                                                        \
+    X(SPECULATION_SLOTS, "SPECULATION-SLOTS", true)                                                \
     X(WORKER_RESTART, "cluster.restart", false)                                                    \
-    X(COPIES_MAX, "execution.batch.speculative.max-concurrent-executions", false)                  \
     X(STOP_AT, "stop-at", false)                                                                   \
     X(EVENTS_MAX, "events-max", false)
 

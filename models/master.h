@@ -224,7 +224,7 @@ void master_call_waits(struct model_world *w, uint32_t attempt, int64_t asked_ns
 void master_deployment_waits(struct model_world *w, uint32_t attempt);
 // Event: one of those two timeouts expires.
 void master_call_timed_out(struct model_world *w, uint32_t attempt, enum model_incident incident);
-// The attempt has got a slot, but one of its producers has been reset meanwhile.
+// The attempt has got a slot, but Flink rejects one of its outputs (shuffle.h).
 void master_deployment_fails(struct model_world *w, uint32_t attempt);
 // The attempt was deployed to a worker that was gone.
 void master_attempt_refused(struct model_world *w, uint32_t attempt);

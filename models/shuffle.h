@@ -45,7 +45,7 @@ bool shuffle_has_output(const struct model_world *w, uint32_t edge, uint32_t att
 // unfinished. An input that the finish itself has not released then stays until the job ends
 // (DefaultExecutionGraph.maybeReleasePartitionGroupsFor).
 void shuffle_hold_inputs(struct model_world *w, uint32_t winner);
-// Whether that applies to the attempt's inputs of one kind.
-bool shuffle_holds_inputs(const struct model_world *w, uint32_t attempt, bool is_pointwise);
+// Whether that applies to some input of the attempt.
+bool shuffle_holds_inputs(const struct model_world *w, uint32_t attempt);
 
 #endif

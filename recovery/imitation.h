@@ -42,11 +42,10 @@ void recoup__job_keep_stage(struct recoup_job *job, uint32_t stage, uint32_t par
 // Whether the recovery has failed because the log has the start of a stage twice.
 bool recoup__job_has_read_repeat(const struct recoup_job *job);
 
-// Flink counts a finished subtask as unfinished once it has cancelled another attempt of it. Its
-// inputs of this kind are then not released until it is reset. Only where recovered consumers do
-// not count either (partitions.release-recovered).
-void recoup__job_hold_inputs(struct recoup_job *job, uint32_t stage, uint32_t subtask,
-                             enum recoup_exchange exchange);
+// What a finished subtask reads on this edge is not released until that subtask is reset. Flink
+// behaves so if it has cancelled another attempt of it, or if only the producer runs again. That
+// applies only where recovered consumers do not count either (partitions.release-recovered).
+void recoup__job_hold_input(struct recoup_job *job, uint32_t edge, uint32_t subtask);
 
 // What a corrupted map of partition reports does to Flink's wait for workers. With `times_out`, the
 // wait lasts until its timeout even if nothing is missing. With `fails`, the recovery fails with

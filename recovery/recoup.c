@@ -224,11 +224,10 @@ bool recoup__job_has_read_repeat(const struct recoup_job *job)
     return job->has_read_repeat;
 }
 
-void recoup__job_hold_inputs(struct recoup_job *job, uint32_t stage, uint32_t subtask,
-                             enum recoup_exchange exchange)
+void recoup__job_hold_input(struct recoup_job *job, uint32_t edge, uint32_t subtask)
 {
-    RECOUP_ASSERT(recoup__state_is_finished(&job->state, stage, subtask));
-    recoup__state_hold_inputs(&job->state, stage, subtask, exchange);
+    RECOUP_ASSERT(edge < job->graph.n_edges);
+    recoup__state_hold_input(&job->state, edge, subtask);
 }
 
 void recoup__job_corrupt_reports(struct recoup_job *job, bool times_out, bool fails)

@@ -258,7 +258,7 @@ void recoup__state_unfinish(struct recoup__state *state, uint32_t stage, uint32_
     s->available -= available ? 1 : 0;
     s->recovered -= (t->flags & RECOUP__RECOVERED) != 0 ? 1 : 0;
     s->holding_all_to_all -= (t->flags & RECOUP__HOLDS_ALL_TO_ALL) != 0 ? 1 : 0;
-    s->holding_pointwise -= (t->flags & RECOUP__HOLDS_POINTWISE) != 0 ? 1 : 0;
+    s->holding_pointwise -= t->flags >= RECOUP__HOLDS_POINTWISE ? 1 : 0;
     s->finished--;
     state->finished--;
     hash_fact(state, stage, subtask, t->attempt, false);
@@ -369,18 +369,29 @@ enum recoup__need recoup__state_need(const struct recoup__state *state, uint32_t
     return need;
 }
 
-void recoup__state_hold_inputs(struct recoup__state *state, uint32_t stage, uint32_t subtask,
-                               enum recoup_exchange exchange)
+// All all-to-all inputs of a stage have the same readers, so they share a flag.
+static uint32_t hold_flag(const struct recoup__graph *graph, const struct recoup_edge_spec *edge)
 {
-    struct recoup__stage *s = &state->stages[stage];
-    struct recoup__subtask *t = recoup__state_subtask(state, stage, subtask);
-    bool is_pointwise = exchange == RECOUP_POINTWISE;
-    uint32_t flag = is_pointwise ? RECOUP__HOLDS_POINTWISE : RECOUP__HOLDS_ALL_TO_ALL;
-    if ((t->flags & flag) == 0) {
-        t->flags |= flag;
-        s->holding_pointwise += is_pointwise ? 1 : 0;
-        s->holding_all_to_all += is_pointwise ? 0 : 1;
+    RECOUP_ASSERT(edge >= graph->edges && edge < graph->edges + graph->n_edges);
+    return edge->exchange == RECOUP_ALL_TO_ALL
+               ? RECOUP__HOLDS_ALL_TO_ALL
+               : (uint32_t)RECOUP__HOLDS_POINTWISE
+                     << (uint32_t)(edge - graph->edges) % RECOUP__HOLD_BITS;
+}
+
+void recoup__state_hold_input(struct recoup__state *state, uint32_t edge, uint32_t subtask)
+{
+    const struct recoup_edge_spec *spec = &state->graph->edges[edge];
+    struct recoup__stage *s = &state->stages[spec->consumer];
+    struct recoup__subtask *t = recoup__state_subtask(state, spec->consumer, subtask);
+    uint32_t flag = hold_flag(state->graph, spec);
+    RECOUP_ASSERT((t->flags & RECOUP__FINISHED) != 0);
+    if (spec->exchange == RECOUP_POINTWISE) {
+        s->holding_pointwise += t->flags < RECOUP__HOLDS_POINTWISE ? 1 : 0;
+    } else {
+        s->holding_all_to_all += (t->flags & flag) == 0 ? 1 : 0;
     }
+    t->flags |= flag;
 }
 
 bool recoup__state_consumer_uncounted(const struct recoup__state *state, uint32_t stage,
@@ -404,8 +415,7 @@ bool recoup__state_consumer_uncounted(const struct recoup__state *state, uint32_
         uint32_t count;
         recoup_pointwise_consumers(state->stages[stage].parallelism, consumer->parallelism, subtask,
                                    &first, &count);
-        // The finish of a partition's only reader has counted before it can hold that input.
-        uint32_t flags = RECOUP__RECOVERED | (count > 1 ? RECOUP__HOLDS_POINTWISE : 0u);
+        uint32_t flags = RECOUP__RECOVERED | hold_flag(graph, edge);
         for (uint32_t i = first; i < first + count; i++) {
             if ((consumer->subtasks[i].flags & flags) != 0) {
                 return true;

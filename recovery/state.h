@@ -37,8 +37,11 @@ enum {
     RECOUP__AGREED = 1 << 11,   // scratch of adopt.c
     // Its finish does not count for the release of these inputs (imitation.h).
     RECOUP__HOLDS_ALL_TO_ALL = 1 << 12,
-    RECOUP__HOLDS_POINTWISE = 1 << 13,
+    RECOUP__HOLDS_POINTWISE =
+        1 << 13, // the first of RECOUP__HOLD_BITS, which the edges take in turn
 };
+
+#define RECOUP__HOLD_BITS 18u
 
 struct recoup__subtask {
     uint64_t attempt;
@@ -166,9 +169,8 @@ bool recoup__state_needed(const struct recoup__state *state, uint32_t stage, uin
 enum recoup__need { RECOUP__NEED_NONE, RECOUP__NEED_ALL, RECOUP__NEED_EACH };
 enum recoup__need recoup__state_need(const struct recoup__state *state, uint32_t stage);
 
-// Sets HOLDS_ALL_TO_ALL or HOLDS_POINTWISE, until the finished subtask is taken back.
-void recoup__state_hold_inputs(struct recoup__state *state, uint32_t stage, uint32_t subtask,
-                               enum recoup_exchange exchange);
+// Sets the HOLDS flag of an edge for a finished subtask of its consumer, until that is taken back.
+void recoup__state_hold_input(struct recoup__state *state, uint32_t edge, uint32_t subtask);
 
 // True if some consumer of the subtask was finished by an earlier master, or holds its inputs.
 bool recoup__state_consumer_uncounted(const struct recoup__state *state, uint32_t stage,

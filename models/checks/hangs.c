@@ -234,7 +234,7 @@ static enum model_root_cause stalled_copies_root(const struct model_world *w)
 
     if (copies_find_batch(w, &at_ns) >
         (uint64_t)w->config->cluster.workers * w->config->cluster.slots) {
-        return MODEL_ROOT_COPIES_MAX;
+        return MODEL_ROOT_SPECULATION_SLOTS;
     }
     return w->speculation.has_lost_timer ? MODEL_ROOT_SPECULATION_HANG : MODEL_ROOT_WORKER_RESTART;
 }

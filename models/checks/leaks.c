@@ -37,8 +37,7 @@ static void add_consumers(struct model_world *w, uint32_t gid_first, uint32_t co
             continue;
         }
         sum->any_recovered = sum->any_recovered || is_adopted;
-        sum->any_holding = sum->any_holding || shuffle_holds_inputs(w, held, false) ||
-                           shuffle_holds_inputs(w, held, true);
+        sum->any_holding = sum->any_holding || shuffle_holds_inputs(w, held);
         uint32_t event = is_adopted ? shadow->adopted_event : a->event;
         event = event != 0 ? event : UINT32_MAX; // not recorded, so never durable
         sum->last_stage_event = event > sum->last_stage_event ? event : sum->last_stage_event;

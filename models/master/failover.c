@@ -405,8 +405,6 @@ void master_call_timed_out(struct model_world *w, uint32_t index, enum model_inc
     master_attempt_failed(w, index, MODEL_INPUTS_THERE);
 }
 
-// Flink cannot describe a missing input, or a rejected output, to the worker
-// (TaskDeploymentDescriptorFactory).
 void master_deployment_fails(struct model_world *w, uint32_t index)
 {
     struct model_master_state *m = &w->master;
@@ -414,16 +412,12 @@ void master_deployment_fails(struct model_world *w, uint32_t index)
 
     SIM_ASSERT(attempt->state == MODEL_ATTEMPT_DEPLOYING);
     attempt->state = MODEL_ATTEMPT_ENDED;
-    if (!shuffle_rejects_output(w, attempt->stage)) {
-        incident_mark(w, index,
-                      incident_now(w, MODEL_INCIDENT_PARTITION_RELEASED, MODEL_ROOT_NO_RESTART));
-    } else if (++m->rejections > REJECTIONS_MAX && attempt->number > REJECTIONS_OF_SUBTASK_MAX) {
+    if (++m->rejections > REJECTIONS_MAX && attempt->number > REJECTIONS_OF_SUBTASK_MAX) {
         m->stall = incident_now(w, MODEL_INCIDENT_RESTARTED_ENDLESSLY, MODEL_ROOT_SHARED_OUTPUT);
         return;
-    } else {
-        incident_mark(w, index,
-                      incident_now(w, MODEL_INCIDENT_OUTPUT_REJECTED, MODEL_ROOT_SHARED_OUTPUT));
     }
+    incident_mark(w, index,
+                  incident_now(w, MODEL_INCIDENT_OUTPUT_REJECTED, MODEL_ROOT_SHARED_OUTPUT));
     world_push(w, w->now_ns + REJECTION_NS, MODEL_EVENT_FAILURE_REPORT, index, MODEL_INPUTS_THERE);
 }
 

@@ -8,6 +8,8 @@
 
 #include "sim/banned.h"
 
+#define INPUT_POLL_NS INT64_C(1000000000) // of an attempt that `awaits_input`, which is rare
+
 // --- slots --------------------------------------------------------------------------------------
 
 int schedule_init(struct model_world *w)
@@ -331,6 +333,13 @@ uint64_t schedule_stored_bytes(struct model_world *w, const struct model_attempt
     return bytes;
 }
 
+// Flink deploys such a subtask with an unknown channel, and tells it when the producer finishes.
+static bool lacks_input(const struct model_world *w, uint32_t gid)
+{
+    return w->stages[world_stage_of(w, gid)].blocked_inputs != 0 ||
+           w->subtasks[gid].waiting_for != 0;
+}
+
 static void deploy(struct model_world *w, uint32_t gid)
 {
     const struct model_slot place = placement_choose(w, gid);
@@ -365,8 +374,8 @@ static void deploy(struct model_world *w, uint32_t gid)
         copies_add(w, index);
     else
         world_set_attempt(w, subtask, index);
-    const bool fails = w->stages[stage].blocked_inputs != 0 || subtask->waiting_for != 0 ||
-                       shuffle_rejects_output(w, stage);
+    attempt->awaits_input = lacks_input(w, gid);
+    const bool fails = shuffle_rejects_output(w, stage);
     if (w->steps != NULL)
         steps_slot(w, index, fails);
     attempt->start_ns = w->now_ns + w->scheduling_delay_ns +
@@ -460,6 +469,11 @@ void schedule_attempt_start(struct model_world *w, uint32_t index)
     SIM_ASSERT(w->workers.list[attempt->worker].alive);
     if (w->workers.list[attempt->worker].frozen) {
         attempt->start_ns = w->workers.list[attempt->worker].thaws_ns;
+        world_push(w, attempt->start_ns, MODEL_EVENT_ATTEMPT_START, index, 0);
+        return;
+    }
+    if (attempt->awaits_input && lacks_input(w, attempt->gid)) {
+        attempt->start_ns += INPUT_POLL_NS;
         world_push(w, attempt->start_ns, MODEL_EVENT_ATTEMPT_START, index, 0);
         return;
     }

@@ -195,12 +195,21 @@ struct masters {
     bool is_for_release; // a reader that holds its inputs then counts as unfinished
 };
 
-bool shuffle_holds_inputs(const struct model_world *w, uint32_t attempt, bool is_pointwise)
+// An input has two bits, because an all-to-all one can have a pointwise output too.
+static uint64_t input_bit(const struct model_world *w, const struct recoup_edge_spec *edge,
+                          bool is_pointwise)
 {
-    const struct model_contender *c =
-        w->config->speculation.enabled ? speculation_contender(w, attempt) : NULL;
+    return UINT64_C(1) << (2 * (uint64_t)(edge - w->edges) + is_pointwise) % 64;
+}
 
-    return c != NULL && (is_pointwise ? c->holds_pointwise : c->holds_all_to_all);
+static uint64_t held_inputs(const struct model_world *w, uint32_t attempt)
+{
+    return w->config->speculation.enabled ? speculation_contender(w, attempt)->held_inputs : 0;
+}
+
+bool shuffle_holds_inputs(const struct model_world *w, uint32_t attempt)
+{
+    return held_inputs(w, attempt) != 0;
 }
 
 // Whether the readers of a subtask's output on one edge have finished, under those masters.
@@ -221,8 +230,8 @@ static bool is_read(const struct model_world *w, const struct recoup_edge_spec *
 
         if (reader == MODEL_NONE || world_attempt(w, reader)->incarnation < masters.first ||
             world_attempt(w, reader)->incarnation > masters.last ||
-            (masters.is_for_release && count > 1 &&
-             shuffle_holds_inputs(w, reader, is_pointwise))) {
+            (masters.is_for_release &&
+             (held_inputs(w, reader) & input_bit(w, edge, is_pointwise)) != 0)) {
             return false;
         }
     }
@@ -262,30 +271,25 @@ static bool awaits_readers(const struct model_world *w, const struct recoup_edge
 
 void shuffle_hold_inputs(struct model_world *w, uint32_t winner)
 {
-    const uint32_t index = world_attempt(w, winner)->stage;
-    const struct model_world_stage *stage = &w->stages[index];
+    const struct model_world_stage *stage = &w->stages[world_attempt(w, winner)->stage];
     const uint32_t subtask = world_attempt(w, winner)->gid - stage->gid_first;
-    struct model_contender *c = speculation_contender(w, winner);
-    bool all_to_all = false, pointwise = false;
 
     if (w->config->options.policy[RECOUP_POLICY_RELEASE_RECOVERED] != 0) {
         return;
     }
     for (uint32_t e = 0; e < stage->n_in_edges; e++) {
         const struct recoup_edge_spec *edge = &w->edges[stage->in_edges[e]];
+        const bool is_pointwise = edge->exchange == RECOUP_POINTWISE;
+        uint64_t *held = &speculation_contender(w, winner)->held_inputs;
 
-        all_to_all = all_to_all || (edge->exchange == RECOUP_ALL_TO_ALL &&
-                                    awaits_readers(w, edge, subtask, false));
-        pointwise = pointwise || (is_released_pointwise(w, stage->in_edges[e]) &&
-                                  awaits_readers(w, edge, subtask, true));
-    }
-    c->holds_all_to_all = all_to_all;
-    c->holds_pointwise = pointwise;
-    if (all_to_all) {
-        recoup__job_hold_inputs(w->master.job, index, subtask, RECOUP_ALL_TO_ALL);
-    }
-    if (pointwise) {
-        recoup__job_hold_inputs(w->master.job, index, subtask, RECOUP_POINTWISE);
+        if (awaits_readers(w, edge, subtask, is_pointwise)) {
+            *held |= input_bit(w, edge, is_pointwise);
+            recoup__job_hold_input(w->master.job, stage->in_edges[e], subtask);
+        }
+        if (w->shuffle.is_also_pointwise[stage->in_edges[e]] &&
+            awaits_readers(w, edge, subtask, true)) {
+            *held |= input_bit(w, edge, true);
+        }
     }
 }
 

@@ -29,12 +29,12 @@ struct model_contender { // one for each attempt, at the same index
     int64_t score;  // once it has finished
     uint32_t next;  // the next live attempt of its subtask, or MODEL_NONE
     uint32_t splits_read; // of those that its subtask has pulled
+    uint64_t held_inputs; // that it keeps from being released after it has won (shuffle.h)
     bool is_live;
     bool is_copy;
     bool is_speculative; // it was deployed as a copy
     bool is_suspect;     // it is in the list of suspects
     bool is_slow;        // a check has found it slow, so it keeps its node blocked
-    bool holds_all_to_all, holds_pointwise; // it has won, but keeps these inputs (shuffle.h)
     bool has_all_splits; // the enumerator has told it that none is left
 };
 

@@ -334,7 +334,7 @@ void steps_record(struct model_world *w, const struct recoup__record *record, ui
     }
 }
 
-void steps_slot(struct model_world *w, uint32_t attempt, bool lacks_input)
+void steps_slot(struct model_world *w, uint32_t attempt, bool is_rejected)
 {
     const struct model_attempt *a = world_attempt(w, attempt);
     const struct model_contender *contender =
@@ -342,9 +342,9 @@ void steps_slot(struct model_world *w, uint32_t attempt, bool lacks_input)
 
     steps_write(w,
                 "slot attempt=%" PRIu32 " stage=%" PRIu32 " subtask=%" PRIu32 " worker=%" PRIu32
-                " lacks-input=%d copy=%d weight=%" PRId64,
+                " rejected=%d copy=%d weight=%" PRId64,
                 attempt, (uint32_t)a->stage, a->gid - w->stages[a->stage].gid_first, a->worker,
-                lacks_input, contender != NULL && contender->is_speculative,
+                is_rejected, contender != NULL && contender->is_speculative,
                 contender != NULL ? contender->weight : 0);
 }
 

@@ -37,8 +37,8 @@ void steps_library(struct model_world *w, const struct recoup_event *event,
                    const struct recoup_update *update);
 // librecoup has been told to give `record` so many bytes.
 void steps_record(struct model_world *w, const struct recoup__record *record, uint64_t bytes);
-// An attempt gets its slot. With `lacks_input`, its deployment is about to fail.
-void steps_slot(struct model_world *w, uint32_t attempt, bool lacks_input);
+// An attempt gets its slot. With `is_rejected`, its deployment is about to fail.
+void steps_slot(struct model_world *w, uint32_t attempt, bool is_rejected);
 // The master learns that an attempt has failed. `missing` is as in master_attempt_failed.
 void steps_failure(struct model_world *w, uint32_t attempt, uint64_t missing);
 // An attempt receives a range of splits.

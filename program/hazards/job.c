@@ -348,6 +348,7 @@ struct hazard_job hazard_job_describe(const struct scenario *scenario)
     for (uint32_t i = 0; i < config->n_stages; i++) {
         const struct model_stage *stage = &config->stages[i];
         parallelism[i] = model_expected_parallelism(config, i, parallelism);
+        add_if(&job, JOB_UNSCALED_STAGE, stage->is_auto && stage->recorded_parallelism == 0);
         if (stage->is_auto && parallelism[i] > job.auto_parallelism) {
             job.auto_parallelism = parallelism[i];
         }

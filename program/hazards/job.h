@@ -52,6 +52,7 @@ enum hazard_property {
     JOB_COLLECTED_WRITER,    // a coordinator commits its files whenever all subtasks have finished
     JOB_FORBIDS_SPECULATION, // a source fails under it
     JOB_SHARED_OUTPUT,       // its consumers may get different parallelisms from Flink
+    JOB_UNSCALED_STAGE,      // an `auto` stage has durations that do not depend on its parallelism
     JOB_PROPERTY_COUNT
 };
 

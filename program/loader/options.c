@@ -255,8 +255,10 @@ static const struct scenario_option rows[] = {
      NULL},
     {SCENARIO_SECTION_STAGE, "sink", SCENARIO_SPECIAL, "a name from `recoup list connectors`", 0, 0,
      NULL, 0, NONE, NONE,
-     "The connector of the sink that ends with this stage, which decides commits. With kafka, "
-     "forward or commits marks the stage as the committer, and its producer as the writer.",
+     "The connector of the sink that ends with this stage. If the sink commits, this stage is its "
+     "committer, and the writer needs a stage of its own. A stage with sink: kafka is the writer. "
+     "If it has a forward input or commits, it is the committer instead, and its input is the "
+     "writer.",
      NULL},
     {SCENARIO_SECTION_STAGE, "write-mode", SCENARIO_CHOICE, "append|overwrite|upsert", 0, 0, NULL,
      0, NONE, NONE,
@@ -745,8 +747,8 @@ static const struct scenario_option rows[] = {
      "only those wait that need the NameNode of HDFS.",
      NULL},
     {SCENARIO_SECTION_FAULT, "slow", SCENARIO_CHOICE, "storage|worker|taskmanager", 0, 0, NULL, 0,
-     NONE, NONE,
-     "Effect: storage operations, or the attempts on a TaskManager, take longer.", NULL},
+     NONE, NONE, "Effect: storage operations, or the attempts on a TaskManager, take longer.",
+     NULL},
     {SCENARIO_SECTION_FAULT, "factor", SCENARIO_DECIMAL, NULL, ONE, 1000000 * ONE, NULL, 0,
      MODEL(fault, factor_nano), NONE,
      "With slow: multiplies the storage's latencies and transfer times, or the duration of an "

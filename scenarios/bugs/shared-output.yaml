@@ -6,7 +6,7 @@ flink-release: 1.20.6
 config:
   restart-strategy.type: fixed-delay
   restart-strategy.fixed-delay.attempts: 10
-cluster: {workers: 1, slots: 3, restart: 5 s}
+cluster: {workers: 1, slots: 1, restart: 5 s}
 job:
   stages:
     - {name: read, parallelism: 1, duration: 10 s}

@@ -111,6 +111,11 @@ class Decisions(Case):
         cause = result['job']['cause'] or {}
         return result['job']['state'], cause.get('name'), cause.get('event')
 
+    def lint(self, *options):
+        done = subprocess.run([RECOUP, 'lint', 'job.yaml', *options], cwd=self.folder, text=True,
+                              capture_output=True, check=False)
+        return done.stdout + done.stderr
+
     def write(self, stages, faults, cluster='{workers: 3, slots: 1, deploy: 0 s, restart: 5 s}'):
         head = JOB.partition('job:\n  stages')[0].replace('delay: 60 s', 'delay: 1 s')
         self.job.write_text(head.replace('{workers: 2, slots: 1, deploy: 0 s}', cluster)
@@ -141,6 +146,22 @@ class SharedOutput(Decisions):
     def test_an_unknown_patch_release_does_not_pass(self):
         self.write(self.STAGES, self.LOSS, self.CLUSTER)
         self.assertEqual(self.outcome(), self.REJECTED)
+        self.assertIn('flink-release', self.recoup().stdout)
+
+    def test_lint_and_the_runs_agree_on_who_decides_the_parallelism(self):
+        self.write(self.STAGES, self.LOSS, self.CLUSTER)
+        off = '--set=execution.batch.adaptive.auto-parallelism.enabled=false'
+        for options, is_affected in (((off, '--set=parallelism.default=-1'), True),
+                                     ((off, '--set=parallelism.default=2'), False),
+                                     (('--set=jobmanager.scheduler=Default',), False)):
+            self.assertEqual(self.outcome(*options) == self.REJECTED, is_affected, options)
+            self.assertEqual('SHARED-OUTPUT' in self.lint(*options), is_affected, options)
+
+    def test_the_fix_adds_no_subtasks_to_a_stage_without_a_record(self):
+        self.write(('{name: read, parallelism: 1, duration: 10 s, output: 40 mb}',
+                    '{name: narrow, parallelism: auto, duration: 1 min, inputs: [read]}',
+                    '{name: wide, parallelism: auto, duration: 1 min, inputs: [read, narrow]}'), '')
+        self.assertIn('parallelism.default: 3\n', self.lint('--set=parallelism.default=60'))
 
     def test_equal_parallelisms_and_separate_outputs_are_safe(self):
         for old, new in (('parallelism: 2', 'parallelism: 1'),
@@ -196,6 +217,14 @@ class AfterRecovery(Decisions):
         self.write([stage.replace('false', 'true') for stage in stages], self.FAULTS)
         self.assertEqual(self.outcome()[0], 'FINISHED')
 
+    def test_a_scheduled_consumer_waits_for_a_producer_that_restarts_without_it(self):
+        scenario = json.dumps(generator.generate(2602492, '2.3.1'))
+        self.job.write_text(scenario)
+        slots = {values['attempt']: at for at, values in self.steps('slot')}
+        waits_s = [at - slots[values['attempt']] for at, values in self.steps('run')]
+        self.assertGreater(max(waits_s), 20)
+        self.assertEqual(self.outcome()[0], 'FINISHED')
+
     def test_an_input_of_unknown_size_ends_the_jobmanager(self):
         self.write(('{name: read, parallelism: 2, duration: 10 s}',
                     '{name: map, parallelism: 2, duration: 10 s, '
@@ -231,7 +260,8 @@ class Copies(Decisions):
                    '{workers: 2, slots: 1, deploy: 0 s, restart: 5 s}')
         key = 'execution.batch.speculative.max-concurrent-executions'
         self.assertEqual(self.outcome(*self.OPTIONS, f'--set={key}=4'),
-                         ('TIMEOUT', key, 'copies-stalled'))
+                         ('TIMEOUT', 'SPECULATION-SLOTS', 'copies-stalled'))
+        self.assertIn(f'{key}: 2', self.lint(*self.OPTIONS, f'--set={key}=4'))
 
     def test_a_cancelled_copy_keeps_the_inputs_of_its_stage(self):
         self.write(('{name: read, parallelism: 1, duration: 10 s}',

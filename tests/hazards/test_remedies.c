@@ -148,6 +148,8 @@ static const char *const configured[][2] = {
     {"RESTART-LIMIT", "restart-strategy.type: exponential-delay"},
     {"SPECULATION-HANG", KEY_HA_TYPE ": zookeeper\n" KEY_RECOVERY ": true\n"
                                      "execution.batch.speculative.enabled: true"},
+    {"SPECULATION-SLOTS", "execution.batch.speculative.enabled: true\n"
+                          "execution.batch.speculative.max-concurrent-executions: 3"},
     {"SPECULATION-SOURCE", "execution.batch.speculative.enabled: true\n"
                            "pipeline.jars: file:///flink-sql-connector-mysql-cdc-3.2.0.jar"},
 };

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "config/releases.h"
 #include "hazards/keys.h"
 #include "hazards/print.h"
 #include "loader/flink_keys.h"
@@ -99,8 +100,6 @@ static const struct {
 } settings[MODEL_ROOT_COUNT] = {
     [MODEL_ROOT_WORKER_RESTART] = {"lost TaskManagers are never replaced",
                                    "Set cluster.restart to the time that a replacement takes."},
-    [MODEL_ROOT_COPIES_MAX] = {"the speculative copies of one check need more slots than there are",
-                               "Lower max-concurrent-executions to 2, or add slots."},
     [MODEL_ROOT_STOP_AT] = {"the simulation stopped at its time limit while the job was running",
                             "Raise stop-at to see how the job ends."},
     [MODEL_ROOT_EVENTS_MAX] = {"the simulation stopped at its event limit",
@@ -202,6 +201,10 @@ void run_diagnosis_describe(const struct model_config *config,
                      util_duration(time, diagnosis->at_ns), incidents[diagnosis->incident]);
     if (end != NULL) {
         util_text_format(text, " %s", end);
+    }
+    if (diagnosis->root == MODEL_ROOT_SHARED_OUTPUT && config->assumes_latest_patch) {
+        util_text_format(text, " Recoup assumes the latest patch release; state yours in %s.",
+                         FLINK_RELEASE_KEY);
     }
 }
 

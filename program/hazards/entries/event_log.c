@@ -89,7 +89,10 @@ static void default_parallelism_fix(struct hazard_check *check)
     // In standalone mode, taskManager.replicas is the size of the cluster, which its owner chose.
     bool fills_cluster = current.setting != NULL && current.setting->field_unit > 0 &&
                          hazard_file(check->context)->is_standalone;
-    if (fills_cluster || (current.number > 1 && (!is_too_low || current.number >= subtasks))) {
+    // Without a record, each further subtask would add its whole duration to the simulated job.
+    bool is_too_high = hazard_job_has(job, JOB_UNSCALED_STAGE) && current.number > subtasks;
+    if (fills_cluster ||
+        (current.number > 1 && !is_too_high && (!is_too_low || current.number >= subtasks))) {
         subtasks = current.number;
     } else {
         (void)snprintf(text, sizeof(text), "%" PRId64, subtasks);

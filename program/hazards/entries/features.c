@@ -156,6 +156,51 @@ static const struct hazard speculation_hang = {
     .fix = speculation_hang_fix,
 };
 
+// --- SPECULATION-SLOTS ---------------------------------------------------------------------------
+
+#define KEY_ATTEMPTS_MAX "execution.batch.speculative.max-concurrent-executions"
+
+// With one copy each, the slow subtasks of a check need no more slots than they have themselves.
+static bool speculation_slots_applies(struct hazard_check *check)
+{
+    hazard_describe(check, KEY_ATTEMPTS_MAX,
+                    "With several copies for each slow subtask, one check can request more slots "
+                    "than the cluster has. If such a subtask fails, the job hangs.");
+    return speculates(check) && hazard_value(check, KEY_ATTEMPTS_MAX).number > 2;
+}
+
+static void speculation_slots_fix(struct hazard_check *check)
+{
+    hazard_set(check, HAZARD_JOBMANAGER, KEY_ATTEMPTS_MAX, "2");
+}
+
+static const struct hazard speculation_slots = {
+    .name = "SPECULATION-SLOTS",
+    .impact = HAZARD_FAILED_JOB,
+    .basis = HAZARD_WAS_RUN,
+    .severity = HAZARD_WARNING,
+    .title = "speculative copies can wait for more slots than there are",
+    .benefit = "Keeps the job from waiting for more slots than there are.",
+    .description =
+        "Flink starts the copies of one check only when all of them have slots, and those requests "
+        "do not time out. If a slow attempt fails meanwhile, Flink does not restart its subtask, "
+        "but waits for those copies. The job then hangs if they outnumber the slots.",
+    .evidence = "With four concurrent executions on two slots, one job hung on 1.20.6, and one on "
+                "2.4.0. With two, it finished on 1.20.6.",
+    .remedy = "Set " KEY_ATTEMPTS_MAX " to 2, which is its default.",
+    .cost = "A slow subtask gets only one copy at a time.",
+    .caveat = "A platform that adds TaskManagers on demand should supply the slots, but the "
+              "simulated job hangs.",
+    .side_effects = "A subtask whose copy is slow too gets no further one.",
+    .example = "docs/examples/slow-node.yaml --failure taskmanager-loss --runs 100 "
+               "--set cluster.workers=2 --set restart-strategy.type=exponential-delay "
+               "--set " SCENARIO_BLOCK_DURATION_KEY "=0s --set " KEY_ATTEMPTS_MAX "=64",
+    .example_result = "SPECULATION-SLOTS",
+    .is_verified = true,
+    .applies = speculation_slots_applies,
+    .fix = speculation_slots_fix,
+};
+
 // --- SPECULATION-SOURCE --------------------------------------------------------------------------
 
 static bool speculation_source_applies(struct hazard_check *check)
@@ -224,7 +269,8 @@ static bool shared_output_applies(struct hazard_check *check)
                         : " If yours is older, state it with the scenario key " FLINK_RELEASE_KEY
                           ".");
     return hazard_job_has(&check->context->job, JOB_SHARED_OUTPUT) &&
-           exposure != FLINK_UNAFFECTED && hazard_value(check, KEY_AUTO_PARALLELISM).number != 0;
+           exposure != FLINK_UNAFFECTED && hazard_decides_parallelism(check) &&
+           !hazard_value_is(check, KEY_SCHEDULER, "Default|Ng");
 }
 
 static const struct hazard shared_output = {
@@ -258,6 +304,7 @@ static const struct hazard shared_output = {
     .fix = hazard_disable_auto_parallelism,
 };
 
-// The fix that turns speculative execution off makes the other one unnecessary.
+// The fix that turns speculative execution off makes the next two unnecessary.
 const struct hazard *const hazards_of_features[] = {&precommit_compact, &speculation_source,
-                                                    &speculation_hang, &shared_output, NULL};
+                                                    &speculation_hang,  &speculation_slots,
+                                                    &shared_output,     NULL};

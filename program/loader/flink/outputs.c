@@ -93,11 +93,13 @@ static void follow_release(struct scenario_loader *loader, struct model_stage *s
     const bool keeps_rows =
         config->forgets_forward_groups && loader->flink == FLINK_1_20 &&
         scenario_exposure_to(loader, &flink_spreads_forward_rows) == FLINK_UNAFFECTED;
-    bool changes_runs =
-        config->auto_parallelism.enabled && model_find_sharing(config) != MODEL_SHARING_NONE;
+    bool changes_runs = config->auto_parallelism.enabled && !loader->has_default_scheduler &&
+                        model_find_sharing(config) != MODEL_SHARING_NONE;
     config->rejects_shared_outputs =
         changes_runs &&
         scenario_exposure_to(loader, &flink_rejects_shared_outputs) != FLINK_UNAFFECTED;
+    config->assumes_latest_patch =
+        scenario_exposure_to(loader, &flink_rejects_shared_outputs) == FLINK_PERHAPS_AFFECTED;
     for (struct model_stage *stage = stages; stage < stages + config->n_stages; stage++) {
         changes_runs = changes_runs || (keeps_rows && stage->forwards_rows) ||
                        stage->commit_lost_to == MODEL_ROOT_ICEBERG_EMPTY;

@@ -188,7 +188,7 @@ final class Leadership {
                     "a copy of " + job.name(stage, step.index("subtask")), "is not requested",
                     "gets a slot");
         }
-        if (step.flag("lacks-input")) {
+        if (step.flag("rejected")) {
             flink.withhold(execution, taskManagers.assign(step, execution));
         } else {
             flink.offer(execution, taskManagers.assign(step, execution));
