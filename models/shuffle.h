@@ -47,5 +47,8 @@ bool shuffle_has_output(const struct model_world *w, uint32_t edge, uint32_t att
 void shuffle_hold_inputs(struct model_world *w, uint32_t winner);
 // Whether that applies to some input of the attempt.
 bool shuffle_holds_inputs(const struct model_world *w, uint32_t attempt);
+// A subtask is reset without its consumers. If those have finished, none will tell Flink that it
+// has read the new output, which therefore stays.
+void shuffle_restarts_alone(struct model_world *w, uint32_t stage, uint32_t subtask);
 
 #endif

@@ -414,6 +414,8 @@ void master_deployment_fails(struct model_world *w, uint32_t index)
     attempt->state = MODEL_ATTEMPT_ENDED;
     if (++m->rejections > REJECTIONS_MAX && attempt->number > REJECTIONS_OF_SUBTASK_MAX) {
         m->stall = incident_now(w, MODEL_INCIDENT_RESTARTED_ENDLESSLY, MODEL_ROOT_SHARED_OUTPUT);
+        if (w->config->speculation.enabled)
+            speculation_forget(w, index);
         return;
     }
     incident_mark(w, index,

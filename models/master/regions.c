@@ -29,6 +29,7 @@ struct restart {
     uint32_t n_subtasks; // that no later restart has taken over
     bool is_canceled, is_due;
     bool is_global;
+    bool spares_consumers; // of a stage that it restarts as a whole
 };
 
 bool regions_apply(const struct model_world *w)
@@ -282,6 +283,7 @@ static void plan(struct model_world *w, uint32_t failed, bool is_global)
         }
         region->restart = (uint32_t)sim_chunks_count(&r->restarts);
         region->is_visited = false;
+        restart->spares_consumers |= region->reason == RECOUP_RESET_COORDINATOR_UNSUPPORTED;
         if (region->confirmed_ns > restart->canceled_ns) {
             restart->canceled_ns = region->confirmed_ns;
         }
@@ -339,6 +341,9 @@ void regions_reset(struct model_world *w, const struct recoup_action *action)
         for (uint32_t gid = first; gid < first + range->count; gid++) {
             if (w->subtasks[gid].state == MODEL_SUBTASK_FINISHED) {
                 failover_take_back(w, gid, w->regions.list[gid].reason);
+            }
+            if (w->regions.list[gid].reason == RECOUP_RESET_COORDINATOR_UNSUPPORTED) {
+                shuffle_restarts_alone(w, range->stage, gid - w->stages[range->stage].gid_first);
             }
             bitset_remove(&w->schedule.ready, gid);
             w->regions.n_pending -= w->regions.list[gid].restart != 0 ? 1 : 0;
@@ -420,6 +425,10 @@ static void restart_what_may(struct model_world *w, bool is_timer)
         restart->is_canceled |= !is_timer && restart->canceled_ns <= w->now_ns;
         if (restart->n_subtasks > 0 && restart->is_due && restart->is_canceled) {
             r->first_open += r->first_open == i ? 1 : 0;
+            // Flink schedules after each restart, which matters only before such a one.
+            if (has_restarted && restart->spares_consumers) {
+                schedule_recompute(w, false);
+            }
             carry_out(w, i);
             has_restarted = true;
         } else if (restart->n_subtasks == 0 && r->first_open == i) {

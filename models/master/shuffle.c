@@ -192,7 +192,7 @@ static uint32_t finished_attempt(const struct model_world *w, uint32_t stage, ui
 // The masters under which the readers of an output must have finished.
 struct masters {
     uint32_t first, last;
-    bool is_for_release; // a reader that holds its inputs then counts as unfinished
+    bool is_for_release; // a reader counts only if it has told Flink about this output
 };
 
 // An input has two bits, because an all-to-all one can have a pointwise output too.
@@ -221,6 +221,11 @@ static bool is_read(const struct model_world *w, const struct recoup_edge_spec *
     if (count == 0) {
         return false;
     }
+    // A pointwise reader can be left over from an earlier attempt of the producer.
+    const uint32_t producer =
+        is_pointwise ? finished_attempt(w, edge->producer, subtask) : MODEL_NONE;
+    int64_t read_ns = 0;
+
     if (is_pointwise) {
         recoup_pointwise_consumers(w->stages[edge->producer].parallelism, count, subtask, &first,
                                    &count);
@@ -234,8 +239,11 @@ static bool is_read(const struct model_world *w, const struct recoup_edge_spec *
              (held_inputs(w, reader) & input_bit(w, edge, is_pointwise)) != 0)) {
             return false;
         }
+        read_ns =
+            world_attempt(w, reader)->end_ns > read_ns ? world_attempt(w, reader)->end_ns : read_ns;
     }
-    return true;
+    return !masters.is_for_release || producer == MODEL_NONE ||
+           read_ns >= world_attempt(w, producer)->end_ns;
 }
 
 // The same for all edges of an output.
@@ -293,6 +301,23 @@ void shuffle_hold_inputs(struct model_world *w, uint32_t winner)
     }
 }
 
+void shuffle_restarts_alone(struct model_world *w, uint32_t index, uint32_t subtask)
+{
+    const struct model_world_stage *stage = &w->stages[index];
+    const struct masters any = {0, w->master.incarnation, false};
+
+    for (uint32_t e = 0; e < stage->n_out_edges; e++) {
+        const struct recoup_edge_spec *edge = &w->edges[stage->out_edges[e]];
+        uint32_t first, count;
+
+        if (edge->exchange == RECOUP_POINTWISE && is_read(w, edge, subtask, true, any)) {
+            recoup_pointwise_consumers(stage->parallelism, w->stages[edge->consumer].parallelism,
+                                       subtask, &first, &count);
+            recoup__job_hold_input(w->master.job, stage->out_edges[e], first);
+        }
+    }
+}
+
 bool shuffle_is_given_up(const struct model_world *w, uint32_t edge, uint32_t subtask,
                          bool is_pointwise)
 {
@@ -305,7 +330,10 @@ bool shuffle_is_given_up(const struct model_world *w, uint32_t edge, uint32_t su
         is_consumed(w, output, subtask, is_pointwise, present)) {
         return true;
     }
-    return !adopts && is_consumed(w, output, subtask, is_pointwise, earlier);
+    const uint32_t producer = finished_attempt(w, w->edges[edge].producer, subtask);
+    const bool is_new = is_pointwise && producer != MODEL_NONE &&
+                        world_attempt(w, producer)->incarnation == w->master.incarnation;
+    return !adopts && !is_new && is_consumed(w, output, subtask, is_pointwise, earlier);
 }
 
 typedef void visit_output(struct model_world *w, uint32_t attempt, bool is_consumed,

@@ -218,27 +218,12 @@ static bool reads_recovered(const struct model_world *w, uint32_t gid, bool give
     return false;
 }
 
-// A consumer that does not run again never tells Flink that it has read the new output.
-static void hold_inputs(struct model_world *w, uint32_t edge)
-{
-    const struct model_world_stage *consumer = &w->stages[w->edges[edge].consumer];
-
-    for (uint32_t i = 0; i < consumer->parallelism; i++) {
-        if (w->subtasks[consumer->gid_first + i].state == MODEL_SUBTASK_FINISHED) {
-            recoup__job_hold_input(w->master.job, edge, i);
-        }
-    }
-}
-
 void unrestored_stage_restarts(struct model_world *w, uint32_t index)
 {
     const struct model_world_stage *stage = &w->stages[index];
 
     for (uint32_t gid = stage->gid_first; gid < stage->gid_first + stage->parallelism; gid++) {
         w->subtasks[gid].lacks_size = reads_recovered(w, gid, true);
-    }
-    for (uint32_t e = 0; e < stage->n_out_edges; e++) {
-        hold_inputs(w, stage->out_edges[e]);
     }
 }
 

@@ -49,6 +49,7 @@ final class EventLog {
     private int writesCompared;
     private boolean isWriting;
     private boolean hasStopped;
+    private int firstStage = -1; // whose start the JobManager has read
     private long openedNs;
     private long flushedNs;
 
@@ -104,6 +105,11 @@ final class EventLog {
             throw new IOException("the record is damaged");
         }
         return contents.get(number - 1);
+    }
+
+    /** Whether the log that was read has the start of a stage without those of its producers. */
+    boolean lacksProducers() {
+        return firstStage >= 0 && !job.inputs(firstStage).isEmpty();
     }
 
     /** The flush timer starts when the store has listed its folder. */
@@ -214,6 +220,15 @@ final class EventLog {
         }
 
         @Override
+        public JobEvent readEvent() throws Exception {
+            JobEvent event = super.readEvent();
+            if (firstStage < 0 && event instanceof ExecutionJobVertexInitializedEvent stage) {
+                firstStage = job.indexOf(stage.getJobVertexId());
+            }
+            return event;
+        }
+
+        @Override
         public void writeEvent(JobEvent event, boolean closesFile) {
             if (event instanceof ExecutionJobVertexInitializedEvent stage) {
                 initialized.put(job.indexOf(stage.getJobVertexId()), event);
@@ -225,9 +240,7 @@ final class EventLog {
 
         @Override
         public void stop(boolean deletesLog) {
-            if (deletesLog) {
-                initialized.clear();
-            }
+            initialized.clear();
             super.stop(deletesLog);
         }
 

@@ -275,6 +275,10 @@ final class Leadership {
         if (hasStaleConsumer && !hasScheduled) {
             return new Difference(difference, "stale-consumer");
         }
+        if (!hasScheduled && difference.topic() == Topic.SCHEDULING
+                && flink.log().lacksProducers()) {
+            return new Difference(difference, "rejected-start");
+        }
         return flink.ownFailure().map(cause -> new Difference(difference, cause))
                 .orElse(difference);
     }
