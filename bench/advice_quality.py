@@ -2,11 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares the advice of two programs on generated jobs.
 
-    advice_quality.py PROGRAM PREVIOUS JOBS FIRST-SEED [-j N]
+    advice_quality.py PROGRAM PREVIOUS JOBS FIRST-SEED [-j N] [--brief]
 
 Each answer is pasted into its job, and PROGRAM simulates the result under every failure type, on
 seeds that neither advice has seen. validation/advice.md describes the criteria. The exit code is 1
 if one is missed. Those about the means are tested only with at least ten jobs of a kind.
+--brief takes half the time. It omits the sweeps, the answers with --accept and the CI.
 """
 import argparse
 import json
@@ -33,7 +34,9 @@ SEEDS = 5
 TUNED = ('snapshot.min-pause', 'flush-interval', 'write-buffer.size')
 LEFT_OUT = ('wrong-output', 'slows-job', 'harmful-tuning', 'not-compared')  # before step 2
 SAME_ANSWER = 135 / 150
-SILENT_RISE = 0.08  # the rule's five points, and chance
+SILENT_RISE = 0.06
+SUSPECT_RISE = 0.03  # a larger one is measured again, with more runs
+MORE_RUNS = 1000
 ACCEPT = ('--accept', 'SINK-TWICE')
 POINT = 0.01
 JOBS_FOR_MEANS = 10
@@ -77,6 +80,7 @@ class Result(NamedTuple):
     must_decide: bool
     excess: float  # over the limits of the first two steps
     red_commands: list[str]  # of the CI after each choice
+    is_unchanged: bool  # both programs give the same options
 
 
 class Program(NamedTuple):
@@ -97,8 +101,8 @@ class Program(NamedTuple):
         self.run('advise', *words, '--db', database, '-j1')
         return json.loads(self.run('recommend', database, '--sweep', name, '--format=json').stdout)
 
-    def summarize(self, *words: object) -> Any:
-        text = self.run('run', *words, '--runs', RUNS, '--seed', UNSEEN_SEED, '-j1',
+    def summarize(self, runs: int, *words: object) -> Any:
+        text = self.run('run', *words, '--runs', runs, '--seed', UNSEEN_SEED, '-j1',
                         '--invariants=off', '--format=json').stdout
         # Parsing the single runs would take longer than making them.
         return json.JSONDecoder().raw_decode(text, text.index('{"runs":'))[0]
@@ -118,18 +122,26 @@ def chosen_row(answer: Any) -> Any:
     return next(row for row in answer['choices'] if row['verdict'] in ('recommended', 'best'))
 
 
-def simulate(program: Program, text: str, has_faults: bool) -> list[Figures]:
-    """The figures of each failure type."""
+def simulate(program: Program, text: str, failure: str, runs: int = RUNS) -> Figures:
     (program.folder / 'pasted.yaml').write_text(text)
-    cells = []
-    for failure in TYPES + ('scenario',) * has_faults:
-        summary = program.summarize('pasted.yaml', '--failure', failure)
-        outcomes, metrics = summary['outcomes'], summary['metrics']
-        cells.append(Figures(
-            (outcomes['failed'] + outcomes['hung']) / RUNS,
-            summary['wrong_output'] / RUNS, outcomes['wrong-output'] / RUNS,
-            metrics['lost_work_ns']['mean'], metrics['faultless_makespan_ns']['mean']))
-    return cells
+    summary = program.summarize(runs, 'pasted.yaml', '--failure', failure)
+    outcomes, metrics = summary['outcomes'], summary['metrics']
+    return Figures((outcomes['failed'] + outcomes['hung']) / runs,
+                   summary['wrong_output'] / runs, outcomes['wrong-output'] / runs,
+                   metrics['lost_work_ns']['mean'], metrics['faultless_makespan_ns']['mean'])
+
+
+def find_silent_rise(program: Program, cells: dict[str, dict[str, Figures]], written: str,
+                     advised: str) -> float:
+    """The largest under one failure type. `cells` has the figures of both texts by type."""
+    def measure(failure: str) -> float:
+        rise = cells[advised][failure].silent - cells[written][failure].silent
+        if rise <= SUSPECT_RISE:
+            return rise
+        return (simulate(program, advised, failure, MORE_RUNS).silent
+                - simulate(program, written, failure, MORE_RUNS).silent)
+
+    return max(map(measure, cells[written]))
 
 
 def mean_of(cells: list[Figures]) -> Figures:
@@ -145,7 +157,6 @@ def least_wrong_output(answers: list[Any]) -> float:
 
 def find_excess(written: Figures, new: Figures, least_wrong: float) -> float:
     return max(new.faultless_ns / written.faultless_ns - 1.05,
-               new.silent if written.silent == 0 else -1,
                new.wrong - 1.25 * least_wrong - POINT)
 
 
@@ -168,33 +179,36 @@ def follow_into_ci(program: Program, job: Job) -> Iterator[str]:
                 yield ' '.join([command[0], *words])
 
 
-def compare(seed: int, program: Program, previous: Program) -> Result:
+def compare(seed: int, program: Program, previous: Program, is_brief: bool) -> Result:
     job = draw_small_job(seed)
     has_defaults = job.options['high-availability.type'] == 'NONE'
     (program.folder / 'job.yaml').write_text(job.text())
     (program.folder / 'file.yaml').write_text(SWEEP % job.pauses)
     answer, *others = [program.advise('--seed', each) for each in range(1, SEEDS + 1)]
-    # The later sweeps take the runs that job.db already has.
-    routes = [program.sweep('job.db', 'job', 'job.yaml'),
-              program.sweep('job-2.db', 'job', 'job.yaml', f'--vary=min-pause={job.pauses}'),
-              program.sweep('job.db', 'file', 'file.yaml')]
-    answers = [previous.advise(), answer]
-    answers += answers if job.kind == KINDS[0] else [each.advise(*ACCEPT)
-                                                     for each in (previous, program)]
+    routes = [] if is_brief else [
+        program.sweep('job.db', 'job', 'job.yaml'),
+        program.sweep('job-2.db', 'job', 'job.yaml', f'--vary=min-pause={job.pauses}'),
+        program.sweep('job-3.db', 'file', 'file.yaml')]
+    answers = [previous.advise('--seed', 1), answer]
+    has_choice = job.kind != KINDS[0] and not is_brief
+    answers += [each.advise(*ACCEPT) for each in (previous, program)] if has_choice else answers
     texts = [job.text(), *(job.text(options_of(each)) for each in answers)]
-    cells = {text: simulate(program, text, job.has_faults) for text in set(texts)}
-    written, old, new, accepted_before, accepted = (mean_of(cells[text]) for text in texts)
+    cells = {text: {failure: simulate(program, text, failure)
+                    for failure in TYPES + ('scenario',) * job.has_faults} for text in set(texts)}
+    written, old, new, accepted_before, accepted = (mean_of(list(cells[text].values()))
+                                                    for text in texts)
     must_decide = answer['decide'] is not None
     return Result(
         job.kind, has_defaults, written, old, new, accepted, accepted_before,
-        max(b.silent - a.silent for a, b in zip(cells[texts[0]], cells[texts[2]], strict=True)),
+        find_silent_rise(program, cells, texts[0], texts[2]),
         [chosen_row(each)['row'] for each in (answer, *others)],
         all(fixes_of(each) == fixes_of(answer) and (each['decide'] is not None) == must_decide
             for each in others),
         all(fixes_of(each) == fixes_of(answer) for each in routes),
         must_decide,
         find_excess(written, new, least_wrong_output(others)),
-        list(follow_into_ci(program, job)) if has_defaults and job.kind != KINDS[0] else [])
+        list(follow_into_ci(program, job)) if has_defaults and has_choice else [],
+        options_of(answers[0]) == options_of(answer))
 
 
 # --- all jobs ------------------------------------------------------------------------------------
@@ -226,7 +240,20 @@ def print_means(results: list[Result]) -> None:
             print('|', ' | '.join([options, kind.capitalize(), str(len(group)), *cells]), '|')
 
 
-def judge_means(results: list[Result]) -> Iterator[tuple[bool, str]]:
+def judge_sinks(results: list[Result]) -> Iterator[tuple[bool, str]]:
+    group = [each for each in results if each.kind != KINDS[0]]
+    if len(group) < JOBS_FOR_MEANS:
+        return
+    for name, unit, changes in (
+            ('failed runs', ' points', [each.new.failed - each.previous.failed for each in group]),
+            ('silently wrong runs', ' points',
+             [each.new.silent - each.previous.silent for each in group]),
+            ('lost work', '%', [lost_ratio(each.new, each.previous) for each in group])):
+        mean, error = interval(changes)
+        yield mean < 0, f'with a sink, {name} change by {100 * mean:+.1f} ± {100 * error:.1f}{unit}'
+
+
+def judge_accepted(results: list[Result]) -> Iterator[tuple[bool, str]]:
     for kind in KINDS:
         group = [each for each in results if each.kind == kind]
         if len(group) < JOBS_FOR_MEANS:
@@ -241,9 +268,13 @@ def judge_means(results: list[Result]) -> Iterator[tuple[bool, str]]:
             yield mean - error <= 0, f'{kind}, with accepted duplicates: {name} change by {change}'
 
 
-def judge(results: dict[int, Result]) -> Iterator[tuple[bool, str]]:
+def judge(results: dict[int, Result], is_brief: bool) -> Iterator[tuple[bool, str]]:
     """Yields whether each criterion is met, and its figures."""
-    yield from judge_means(list(results.values()))
+    yield from judge_sinks(list(results.values()))
+    yield from () if is_brief else judge_accepted(list(results.values()))
+    further = () if is_brief else (
+        ('a choice fails the CI', lambda each: each.red_commands),
+        ('other fixes on another route', lambda each: not each.routes_agree))
     for text, missed in (
             ("with Flink's defaults, neither fixes nor a decision",
              lambda each: each.has_defaults and each.choices[0] in ('current', 'as-written')
@@ -254,9 +285,8 @@ def judge(results: dict[int, Result]) -> Iterator[tuple[bool, str]]:
                  or each.new.lost_ns > 1.1 * each.previous.lost_ns)),
             ('more silently wrong runs without consent',
              lambda each: each.silent_rise > SILENT_RISE),
-            ('a choice fails the CI', lambda each: each.red_commands),
             ('over a point above a limit', lambda each: each.excess > POINT),
-            ('other fixes on another route', lambda each: not each.routes_agree)):
+            *further):
         seeds = [seed for seed, each in results.items() if missed(each)]
         yield not seeds, f'{text}: {len(seeds)} jobs {seeds or ""}'
     n_stable = sum(each.has_same_answer for each in results.values())
@@ -272,12 +302,13 @@ def main() -> int:
     parser.add_argument('jobs', type=int)
     parser.add_argument('first_seed', type=int)
     parser.add_argument('-j', type=int, default=1, help='jobs to compare at a time')
+    parser.add_argument('--brief', action='store_true')
     arguments = parser.parse_args()
 
     def compare_one(seed: int) -> Result:
         with tempfile.TemporaryDirectory() as name:
             result = compare(seed, Program(arguments.program, pathlib.Path(name)),
-                             Program(arguments.previous, pathlib.Path(name)))
+                             Program(arguments.previous, pathlib.Path(name)), arguments.brief)
         print(f'{seed} {json.dumps(result)}', file=sys.stderr, flush=True)
         return result
 
@@ -288,7 +319,12 @@ def main() -> int:
     print_means(list(results.values()))
     print(f'Largest excess over a limit: {max(each.excess for each in results.values()):.1%}')
     print(f'Asked to decide: {sum(each.must_decide for each in results.values())} jobs')
-    criteria = list(judge(results))
+    print('Largest rise of silently wrong runs: '
+          f'{max(each.silent_rise for each in results.values()):.1%}')
+    print('Other options than before, without a sink:',
+          [seed for seed, each in results.items()
+           if each.kind == KINDS[0] and not each.is_unchanged])
+    criteria = list(judge(results, arguments.brief))
     for is_met, text in criteria:
         print('Met:   ' if is_met else 'Missed:', text)
     return 0 if all(is_met for is_met, _ in criteria) else 1

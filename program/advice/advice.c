@@ -39,6 +39,36 @@ bool advice_accepts_duplicates(const struct advice *advice)
            scenario_accepts_duplicates(&advice->job.scenario);
 }
 
+bool advice_guards_output(const struct advice *advice)
+{
+    const struct hazard_context *context = &advice->job.context;
+
+    return (hazard_can_duplicate(&context->job) || hazard_has_unknown_sink(context)) &&
+           !advice_accepts_duplicates(advice);
+}
+
+struct rating advice_rate(const struct advice *advice, const struct advice_row *before,
+                          const struct advice_row *after, enum scenario_failure_type type)
+{
+    const struct rating_terms terms = {.accepted_causes = advise_accepted_causes(&advice->job),
+                                       .compares_durations =
+                                           advice->compares_durations &&
+                                           before->recipe.is_tuned != after->recipe.is_tuned};
+
+    return advise_rate(&advice->job, before->cells.of[type], after->cells.of[type], terms);
+}
+
+struct rating_change advice_rate_output(const struct advice *advice,
+                                        const struct advice_row *before,
+                                        const struct advice_row *after,
+                                        enum scenario_failure_type type)
+{
+    const struct rating_terms terms = {.measures = RATING_ONLY(RATING_WRONG)};
+
+    return advise_rate(&advice->job, before->cells.of[type], after->cells.of[type], terms)
+        .of[RATING_WRONG];
+}
+
 bool advice_rows_agree(const struct advice *advice, enum advice_row_id a, enum advice_row_id b)
 {
     return advice->rows[a].cells.of[SCENARIO_FAILURE_NONE] ==
@@ -92,28 +122,15 @@ enum choice_step advice_find_omission(const struct advice *advice, const struct 
         hazard_report_find(&advice->plan, hazard) != NULL) {
         return CHOICE_NOT_COMPARED;
     }
-    const struct advice_row *row = &advice->rows[ADVICE_ALL_FIXES];
+    // The search may have kept the fix, and the choice among its variants has dropped it.
+    const struct advice_row *safe = &advice->rows[ADVICE_SAFE];
+    const struct advice_row *row =
+        safe->is_measured && hazard_report_find(&safe->plan, hazard) != NULL
+            ? safe
+            : &advice->rows[ADVICE_ALL_FIXES];
 
     *failure = choice_rules_out(row->step) ? row->failure : SCENARIO_FAILURE_NONE;
     return advice_lacks_output_test(advice) ? CHOICE_ADDS_WRONG_OUTPUT : row->step;
-}
-
-enum scenario_failure_type advice_find_added_wrong_output(const struct advice *advice)
-{
-    enum scenario_failure_type worst = SCENARIO_FAILURE_COUNT;
-    double largest = 0;
-
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        const struct choice_cell *before = &advice->rows[ADVICE_AS_WRITTEN].counts[type];
-        const struct choice_cell *after = &advice->rows[advice->chosen].counts[type];
-        const double added =
-            fmax(choice_share(after, after->wrong) - choice_share(before, before->wrong),
-                 choice_share(after, after->silent) - choice_share(before, before->silent));
-
-        worst = added > largest ? type : worst;
-        largest = fmax(largest, added);
-    }
-    return worst;
 }
 
 // --- the effects ---------------------------------------------------------------------------------
@@ -241,6 +258,11 @@ void advice_hide_jvm_options(struct advice *advice)
 {
     hide_jvm_options(&advice->plan);
     hide_jvm_options(&advice->changes);
+}
+
+void advice_hide_row_options(struct advice *advice, enum advice_row_id id)
+{
+    hide_jvm_options(&advice->rows[id].plan);
 }
 
 void advice_release(struct advice *advice)

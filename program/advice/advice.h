@@ -3,18 +3,18 @@
 // The advice: the options to change for a job, and their simulated effect on each failure type.
 //
 // Data flows one way. proposal.h proposes the fixes, and a sweep tunes the settings for them
-// (tuning.c). table.c chooses one of the rows that rows.c measures, and text/ prints the result.
+// (tuning.c). table.c chooses one of the rows that rows.c measures and that search.c finds, and
+// text/ prints the result.
 #ifndef RECOUP_ADVICE_ADVICE_H
 #define RECOUP_ADVICE_ADVICE_H
 
 #include "advice/damage.h"
 #include "advice/gains.h"
+#include "advice/monthly.h"
 #include "experiment/choose.h"
-#include "experiment/prefer.h"
 #include "experiment/run/entries.h"
 #include "experiment/statistics/claim.h"
 #include "fixes/cells/cell.h"
-#include "fixes/cells/monthly.h"
 #include "fixes/proposal.h"
 #include "tuning/stored/advice.h"
 
@@ -30,19 +30,36 @@ enum advice_row_id {
     ADVICE_ALL_FIXES,
     ADVICE_NO_XRS, // tuned
     ADVICE_NO_RECOVERY,
-    // These two add no restart strategy and no high availability. They are measured only if
-    // ADVICE_NO_RECOVERY adds wrong output.
-    ADVICE_NO_RESTART,
-    ADVICE_NO_RESTART_OR_RECOVERY,
+    // The fixes that add no wrong output, and the same two variants. They are measured only if all
+    // fixes add some.
+    ADVICE_SAFE,
+    ADVICE_SAFE_NO_XRS,
+    ADVICE_SAFE_NO_RECOVERY,
     ADVICE_CURRENT, // with the fixes that belong to every row
     // These are only shown.
     ADVICE_AS_WRITTEN,
     ADVICE_COMPACTED,
     ADVICE_HELD_BACK, // all fixes without the comment `holding_comment`; measured only if it exists
+    ADVICE_ACCEPTING, // the choice with accepted duplicates; measured only if no other row has it
     ADVICE_ROWS
 };
 
+struct advice_recipe { // how a row departs from all fixes; plain data
+    struct proposal_rules withheld;
+    bool lacks_recovery;
+    bool is_tuned;
+};
+
+// Why a plan adds wrong output, whatever its runs show.
+enum advice_risk {
+    ADVICE_NO_RISK,
+    ADVICE_FIRST_DUPLICATES, // the job cannot finish with duplicates today
+    ADVICE_UNKNOWN_SINK,     // it lets a job continue whose sink no run simulates
+    ADVICE_DAMAGING_ERROR    // of `lint`
+};
+
 struct advice_row {
+    struct advice_recipe recipe;
     struct hazard_report plan;
     bool is_measured;
     bool is_repeated; // an earlier row has the same options
@@ -66,14 +83,16 @@ struct advice_step {
     struct advice_gain gains[ADVICE_GAIN_FAILED + 1];
     double bytes_with, bytes_without; // of the event log, if they clearly fall; otherwise 0
     bool only_tunes;
-    // What clearly rises after a crash, compared with the job as written. Else it has no `measure`.
+    // Its largest clear harm, compared with the job as written. Without one, it has no `measure`.
     struct advice_gain setback;
+    struct advice_gain added_output; // likewise, the silently wrong runs over the step before
 };
 
 // The effect of the recommended options on one type of failure.
 struct advice_effect {
     struct run_summary current, recommended;
     struct stats_comparison change;
+    struct rating rating;
 };
 
 // A simulated change that the user may prefer, but that Recoup cannot decide on.
@@ -84,6 +103,7 @@ struct advice_alternative {
     enum scenario_failure_type failure;     // that was simulated
     struct run_summary before, summary;     // with the recommended options, and with the change
     struct stats_comparison change;         // from the recommended options
+    struct rating rating;                   // of that change
     struct stats_comparison usual;          // the same without a failure
 };
 
@@ -122,7 +142,7 @@ struct advice {
     uint32_t n_tunings;
     uint32_t tuning;                     // the index of those in the tuned rows
     char tuned_values[HAZARD_TEXT_SIZE]; // their `values`
-    bool compares_durations;             // the sweep did, as in ranking_compares_durations
+    bool compares_durations;             // the sweep did, as in struct rating_terms
     bool is_tuned;                       // a sweep has chosen, even if it changed nothing
     char untuned[HAZARD_TEXT_SIZE];      // a sentence on why it has not, or ""
 
@@ -162,11 +182,12 @@ struct advice {
 // Does all of it. The advice can be printed after ADVISE_OK and ADVISE_INTERRUPTED, and must be
 // released in any case.
 enum advise_status advice_find(struct advice *advice, const struct advise_input *input);
-// Adds what every screen of a single job has: its steps, the verdict of CI and the alternatives.
+// Does the work that follows the tuning. Unless the job is in a fleet, that includes what every
+// screen has: the steps, the verdict of CI and the alternatives.
 void advice_conclude(struct advice *advice);
 // Adds what only `recoup advise` prints.
 void advice_find_details(struct advice *advice);
-// Does only the work up to `changes` and `risks`.
+// Does all of it but advice_find_details.
 enum advise_status advice_find_plan(struct advice *advice, const struct advise_input *input);
 // Frees the advice. Accepts a zeroed one.
 void advice_release(struct advice *advice);
@@ -178,7 +199,9 @@ void advice_tune(struct advice *advice);
 void advice_take_tuning(struct advice *advice, const struct selection *selection);
 // Puts the values with this index into the tuned rows that are built from now on.
 void advice_select_tuning(struct advice *advice, uint32_t index);
-// Adds those values to a plan.
+// Whether those values can act in a job with this plan.
+bool advice_can_tune(const struct advice *advice, const struct hazard_report *plan);
+// Adds them to a plan.
 void advice_add_tuning(const struct advice *advice, struct hazard_report *plan);
 // Adds the fixes that no sweep has to the proposal: the restart limit that the rates need, and the
 // restart delay if its test shows a gain.
@@ -187,14 +210,16 @@ void advice_complete_proposal(struct advice *advice);
 void advice_decide(struct advice *advice);
 // Its last part: fills `plan`, `effects` and `faults` from the chosen row.
 void advice_describe_effects(struct advice *advice);
-// Whether the first three steps of the decision keep other options beside those as written.
-bool advice_is_harmless(struct advice *advice, const struct hazard_report *plan);
 // Fills `changes` and `risks` from the plan.
 void advice_review_plan(struct advice *advice);
+// Whether a part of the chosen options is a safe place to stop.
+bool advice_is_harmless(struct advice *advice, const struct hazard_report *part);
 // Divides the plan and the changes into steps, and measures them.
 void advice_find_steps(struct advice *advice);
 // Replaces the user's own JVM options, which can have secrets, before the advice goes into a file.
 void advice_hide_jvm_options(struct advice *advice);
+// The same for the plan of a row, which must then not be simulated again.
+void advice_hide_row_options(struct advice *advice, enum advice_row_id id);
 // Adds the risks that the runs with the plan show, and fills `loss`.
 void advice_review_runs(struct advice *advice);
 // Simulates the alternatives to the plan.
@@ -213,8 +238,8 @@ struct hazard_context advice_context_with_plan(const struct advice *advice);
 bool advice_rows_agree(const struct advice *advice, enum advice_row_id a, enum advice_row_id b);
 // Whether accepting duplicate rows would change the options.
 bool advice_offers_duplicates(const struct advice *advice);
-// Whether the answer is "Decide": the owner must choose between the rows `chosen` and
-// `with_duplicates`, because the second one fails far less often or costs far less.
+// Whether the owner must decide between the rows `chosen` and `with_duplicates`, because the second
+// one adds wrong output, but fails far less often or costs far less.
 bool advice_asks_to_decide(const struct advice *advice);
 // Whether the job finishes with wrong output even without a failure.
 bool advice_is_wrong_anyway(const struct advice *advice);
@@ -225,23 +250,33 @@ bool advice_offers_row(const struct advice *advice, enum advice_row_id id);
 // The name of a row on screens, and in JSON.
 const char *advice_row_label(enum advice_row_id id);
 const char *advice_row_name(enum advice_row_id id);
-// Whether a row adds no restart strategy and no high availability.
-bool advice_row_keeps_failures(enum advice_row_id id);
 // Whether the chosen row has the tuned values.
 bool advice_has_tuning(const struct advice *advice);
+// Whether it lacks them, although other tuned values could be chosen.
+bool advice_blames_tuning(const struct advice *advice);
 // Whether `bless` and `check` can take the job, and would simulate what the advice does.
 bool advice_can_be_checked(const struct advice *advice);
 // Whether the user accepts duplicate rows.
 bool advice_accepts_duplicates(const struct advice *advice);
+// Whether the job's sink can or may duplicate rows, and the user does not accept more of them.
+bool advice_guards_output(const struct advice *advice);
+// Rates the change from one row to another under a failure type. Accepted wrong output does not
+// count.
+struct rating advice_rate(const struct advice *advice, const struct advice_row *before,
+                          const struct advice_row *after, enum scenario_failure_type type);
+// Rates the change in the runs that finish with wrong output, whether it is accepted or not.
+struct rating_change advice_rate_output(const struct advice *advice,
+                                        const struct advice_row *before,
+                                        const struct advice_row *after,
+                                        enum scenario_failure_type type);
+// Why a plan adds wrong output whatever its runs show. The row ADVICE_CURRENT must be measured.
+enum advice_risk advice_find_risk(const struct advice *advice, const struct hazard_report *plan);
 // Whether a script's sink can duplicate rows, but there is no job with which to measure that.
 bool advice_lacks_output_test(const struct advice *advice);
 // Why a hazard's fix is not in the plan; CHOICE_NOT_COMPARED if it is, or was never proposed.
 // `failure` receives the type that has decided, or SCENARIO_FAILURE_NONE.
 enum choice_step advice_find_omission(const struct advice *advice, const struct hazard *hazard,
                                       enum scenario_failure_type *failure);
-// The type under which the options add the largest share of wrong output, or
-// SCENARIO_FAILURE_COUNT.
-enum scenario_failure_type advice_find_added_wrong_output(const struct advice *advice);
 // Whether `effects` has this type of failure. NONE is not one.
 bool advice_has_type(const struct advice *advice, enum scenario_failure_type type);
 // The type whose delay is largest with the recommended options, in the month if there are rates;

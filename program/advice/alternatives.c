@@ -25,6 +25,8 @@ static bool simulate(struct advice *advice, struct advice_alternative *alternati
     alternative->before = advise_summarize(job, before.of[type]);
     alternative->summary = advise_summarize(job, after.of[type]);
     alternative->change = advise_compare(job, before.of[type], after.of[type]);
+    alternative->rating =
+        advise_rate(job, before.of[type], after.of[type], (struct rating_terms){0});
     alternative->usual =
         advise_compare(job, before.of[SCENARIO_FAILURE_NONE], after.of[SCENARIO_FAILURE_NONE]);
     return alternative->change.bad.after <= alternative->change.bad.before &&
@@ -45,6 +47,7 @@ static void try_alternative(struct advice *advice, struct advice_alternative *al
                             const char *set)
 {
     const struct stats_comparison *change = &alternative->change;
+    const struct rating *rating = &alternative->rating;
     bool is_as_safe = simulate(advice, alternative, set);
     const struct hazard_context context = advice_context_with_plan(advice);
     const struct run_spread *heap = &alternative->summary.costs[RUN_COST_HEAP];
@@ -53,11 +56,10 @@ static void try_alternative(struct advice *advice, struct advice_alternative *al
     if (slowdown >= 0.01) {
         hazard_cost(&alternative->fix, "Every run takes %.0f%% longer.", 100 * slowdown);
     }
-    if (is_as_safe && fits &&
-        (alternative->instead_of != NULL ||
-         choice_prefer(change, RUN_COST_EFFECTIVE_DELAY) == STATS_CLEARLY_BETTER ||
-         choice_prefer(change, RUN_COST_LOST_WORK) == STATS_CLEARLY_BETTER ||
-         change->bad.after < change->bad.before)) {
+    const bool gains = rating->of[RATING_DELAY].state == CLAIM_BETTER ||
+                       rating->of[RATING_LOST_WORK].state == CLAIM_BETTER ||
+                       change->bad.after < change->bad.before;
+    if (is_as_safe && fits && (alternative->instead_of != NULL || gains)) {
         add(advice, alternative);
     }
 }

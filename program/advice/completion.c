@@ -75,11 +75,11 @@ static bool restart_delay_helps(struct proposal *proposal)
     const struct delay_test gain =
         test_restart_delay(proposal, ADVISE_ONLY(lost), -STATS_CLEAR_SHARE,
                            needs_log ? NULL : "config." KEY_RECOVERY "=false");
-    const struct stats_comparison change =
-        advise_compare(job, gain.before.of[lost], gain.after.of[lost]);
-    const struct stats_difference *delay = &change.costs[RUN_COST_EFFECTIVE_DELAY];
+    const struct rating rating =
+        advise_rate(job, gain.before.of[lost], gain.after.of[lost],
+                    (struct rating_terms){.measures = RATING_ONLY(RATING_DELAY)});
 
-    if (!delay->clear || delay->mean >= 0) {
+    if (rating.of[RATING_DELAY].state != CLAIM_BETTER) {
         return false;
     }
     const struct delay_test harm =

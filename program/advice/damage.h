@@ -22,6 +22,9 @@ struct advice_damage_size { // over all failure types
 struct advice_damage {
     struct advice_damage_size of[ADVICE_DAMAGE_KINDS];
     uint32_t writers; // of the job; 0 if it is unknown, or if the sizes count other subtasks
+    // The short time at the end of the job in which a failure can make it finish with duplicates; 0
+    // if that time is long, or is not at the end.
+    double window_ns;
 };
 
 // Measures the damage in the cells of a variant. It makes no runs, and finds none for a fleet.

@@ -31,15 +31,16 @@ enum advise_status advice_find_plan(struct advice *advice, const struct advise_i
         return job->status;
     }
     advice_tune(advice);
-    advice_complete_proposal(advice);
-    advice_decide(advice);
-    advice_review_plan(advice);
+    advice_conclude(advice);
     return job->status;
 }
 
 void advice_conclude(struct advice *advice)
 {
-    if (advice->job.status != ADVISE_OK) {
+    advice_complete_proposal(advice);
+    advice_decide(advice);
+    advice_review_plan(advice);
+    if (advice->job.status != ADVISE_OK || advice->job.input.is_in_fleet) {
         return;
     }
     advice_find_steps(advice);
@@ -73,7 +74,6 @@ void advice_find_details(struct advice *advice)
 enum advise_status advice_find(struct advice *advice, const struct advise_input *input)
 {
     if (advice_find_plan(advice, input) == ADVISE_OK && input->path != NULL) {
-        advice_conclude(advice);
         advice_find_details(advice);
     }
     return advice->job.status;

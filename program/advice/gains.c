@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "advice/gains.h"
 
-#include "experiment/choose.h"
-
-#define CLEAR_RUNS 2u // one more bad run can be chance
-
-static struct choice_cell count_runs(const struct advise_cell *cell)
+enum rating_measure advice_gain_rated_by(enum advice_gain_measure measure)
 {
-    const struct database_runs *runs = advise_cell_runs(cell, 0);
-    struct choice_cell count = {0};
+    static const enum rating_measure measures[] = {[ADVICE_GAIN_DELAY] = RATING_DELAY,
+                                                   [ADVICE_GAIN_LOST_WORK] = RATING_LOST_WORK,
+                                                   [ADVICE_GAIN_WRONG_OUTPUT] = RATING_WRONG,
+                                                   [ADVICE_GAIN_FAILED] = RATING_FAILED};
 
-    for (const struct run_observation *run = runs->runs; run < runs->runs + runs->n; run++) {
-        choice_count(&count, run, false);
-    }
-    return count;
+    return measures[measure];
 }
 
 static void keep_larger(struct advice_gain *best, struct advice_gain gain)
@@ -28,34 +23,16 @@ static void keep_larger(struct advice_gain *best, struct advice_gain gain)
 static void weigh_type(struct advise_job *job, const struct advise_cell *with,
                        const struct advise_cell *without, struct advice_gain *best)
 {
-    const struct choice_cell a = count_runs(with);
-    const struct choice_cell b = count_runs(without);
-    const struct stats_comparison change = advise_compare(job, with, without);
-    const struct {
-        enum advice_gain_measure measure;
-        uint32_t with, without;
-    } counts[] = {{ADVICE_GAIN_FAILED, a.failed, b.failed},
-                  {ADVICE_GAIN_WRONG_OUTPUT, a.wrong, b.wrong}};
-    const struct {
-        enum advice_gain_measure measure;
-        const struct stats_difference *rise;
-    } costs[] = {{ADVICE_GAIN_LOST_WORK, &change.costs[RUN_COST_LOST_WORK]},
-                 {ADVICE_GAIN_DELAY, &change.costs[RUN_COST_EFFECTIVE_DELAY]}};
+    const struct rating rating = advise_rate(job, without, with, (struct rating_terms){0});
 
-    for (size_t i = 0; i < 2; i++) {
-        const struct stats_difference *rise = costs[i].rise;
+    for (enum advice_gain_measure m = ADVICE_GAIN_DELAY; m <= ADVICE_GAIN_FAILED; m++) {
+        const struct rating_change *change = &rating.of[advice_gain_rated_by(m)];
 
-        if (counts[i].without >= counts[i].with + CLEAR_RUNS) {
-            keep_larger(best, (struct advice_gain){.measure = counts[i].measure,
+        if (change->state == CLAIM_BETTER) {
+            keep_larger(best, (struct advice_gain){.measure = m,
                                                    .failure = with->type,
-                                                   .with = choice_share(&a, counts[i].with),
-                                                   .without = choice_share(&b, counts[i].without)});
-        }
-        if (rise->clear && rise->mean >= NS_PER_S) {
-            keep_larger(best, (struct advice_gain){.measure = costs[i].measure,
-                                                   .failure = with->type,
-                                                   .with = rise->baseline_mean,
-                                                   .without = rise->baseline_mean + rise->mean});
+                                                   .with = change->after,
+                                                   .without = change->before});
         }
     }
 }

@@ -30,6 +30,8 @@ struct advice_gains {
     uint32_t runs; // of each failure type
 };
 
+// The measure of a rating that shows a gain, from ADVICE_GAIN_DELAY on.
+enum rating_measure advice_gain_rated_by(enum advice_gain_measure measure);
 // Simulates a plan without each of its fixes. Errors go to the job's status.
 void advice_measure_gains(struct advise_job *job, const struct hazard_report *plan,
                           struct advice_gains *gains);

@@ -8,14 +8,22 @@
 
 struct advice_outcome { // plain data; the members are as in struct advice and its rows
     uint32_t chosen, with_duplicates;
-    uint32_t steps[ADVICE_ROWS], failures[ADVICE_ROWS];
+    uint32_t asks_to_decide, prefers_held_back;
+    struct {
+        struct proposal_rules withheld;
+        uint32_t is_measured, lacks_recovery, step, failure;
+    } rows[ADVICE_ROWS];
 };
 
 // Copies the outcome of advice_decide.
 void advice_get_outcome(const struct advice *advice, struct advice_outcome *outcome);
 // Whether stored bytes are an outcome of an advice without tuning.
 bool advice_outcome_is_valid(const struct advice_outcome *outcome);
-// Replaces the outcome of advice_decide, with the plan and the effects that follow from it.
-void advice_set_outcome(struct advice *advice, const struct advice_outcome *outcome);
+// Takes the place of advice_decide: measures the rows of an outcome, and adopts its choice.
+void advice_adopt_outcome(struct advice *advice, const struct advice_outcome *outcome);
+// Sets `adds[job]` for each job of a fleet to which the chosen options of an outcome add wrong
+// output, in as many runs as a job gets alone. Both arrays are by job.
+void advice_test_outcome(struct advice *advice, const struct advice_outcome *outcome,
+                         const bool *accepts_duplicates, bool *adds);
 
 #endif

@@ -23,7 +23,10 @@ static void explain_omission(const struct advice *advice, struct hazard_finding 
                            : choice_step_reason(step));
     } else if (step != CHOICE_NOT_COMPARED) {
         (void)snprintf(finding->message + size, sizeof(finding->message) - size,
-                       " The chosen options do better without its fix.");
+                       " Its fix is left out, because %s.",
+                       step == CHOICE_ADDS_WRONG_OUTPUT
+                           ? "the job could then finish with wrong output"
+                           : "the job does better without it");
     }
 }
 
@@ -114,40 +117,6 @@ static void add_frozen_worker(struct advice *advice)
     }
 }
 
-// Whoever reads the configuration later must learn of this cost too. No comment omits a check.
-static void note_added_wrong_output(struct advice *advice)
-{
-    const enum scenario_failure_type type = advice_find_added_wrong_output(advice);
-    struct hazard_finding *noted = NULL;
-
-    for (uint32_t i = 0; type != SCENARIO_FAILURE_COUNT && i < advice->plan.n_findings; i++) {
-        struct hazard_finding *f = &advice->plan.findings[i];
-
-        if (hazard_plan_keeps(&advice->plan, &f->fix) &&
-            (noted == NULL || f->hazard == hazard_find("NO-RESTART"))) {
-            noted = f;
-        }
-    }
-    if (noted != NULL) {
-        const struct choice_cell *before = &advice->rows[ADVICE_AS_WRITTEN].counts[type];
-        const struct choice_cell *after = &advice->rows[advice->chosen].counts[type];
-
-        // A rise by a quarter or less is within what the choice takes as equal.
-        if (4 * after->wrong <= 5 * before->wrong && 4 * after->silent <= 5 * before->silent) {
-            return;
-        }
-        // Today's wrong output may come with a failure, which alerts the owner.
-        const bool is_silenced = after->silent + before->wrong > after->wrong + before->silent;
-
-        hazard_cost(&noted->fix,
-                    HAZARD_CHECK_LEAD "you can tolerate %swrong output in %" PRIu32 " instead of "
-                                      "%" PRIu32 " of %" PRIu32 " runs %s.",
-                    is_silenced ? "unnoticed " : "", is_silenced ? after->silent : after->wrong,
-                    is_silenced ? before->silent : before->wrong, after->runs,
-                    scenario_failure_occasion(type).text);
-    }
-}
-
 void advice_review_plan(struct advice *advice)
 {
     const struct hazard_context context = advice_context_with_plan(advice);
@@ -162,7 +131,6 @@ void advice_review_plan(struct advice *advice)
     if (fixed != NULL) {
         advice->fixed_outcomes = advise_summarize(&advice->job, fixed).outcomes;
     }
-    note_added_wrong_output(advice);
     for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
         hazard_report_add(&advice->changes, &advice->plan.findings[i]);
     }

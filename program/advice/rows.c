@@ -2,23 +2,23 @@
 #include "advice/rows.h"
 
 #define NONE SCENARIO_FAILURE_NONE
-#define MOST_RUNS 0.5
+#define ALL_TYPES (~0u)
 
 static const struct {
     const char *label, *name;
-    bool is_tuned;
 } kinds[ADVICE_ROWS] = {
-    [ADVICE_TUNED] = {"All fixes, tuned", "all-fixes-tuned", true},
-    [ADVICE_ALL_FIXES] = {"All fixes", "all-fixes", false},
-    [ADVICE_NO_XRS] = {"All fixes but -Xrs", "no-xrs", true},
-    [ADVICE_NO_RECOVERY] = {"All fixes, no job recovery", "no-recovery", false},
-    [ADVICE_NO_RESTART] = {"All fixes but restarts", "no-restart", false},
-    [ADVICE_NO_RESTART_OR_RECOVERY] = {"No restarts or job recovery", "no-restart-or-recovery",
-                                       false},
-    [ADVICE_CURRENT] = {"Only indispensable fixes", "current", false},
-    [ADVICE_AS_WRITTEN] = {"As written", "as-written", false},
-    [ADVICE_COMPACTED] = {"All fixes, with enableCompact", "compacted", true},
-    [ADVICE_HELD_BACK] = {"All fixes, with job recovery", "held-back", false}};
+    [ADVICE_TUNED] = {"All fixes, tuned", "all-fixes-tuned"},
+    [ADVICE_ALL_FIXES] = {"All fixes", "all-fixes"},
+    [ADVICE_NO_XRS] = {"All fixes but -Xrs", "no-xrs"},
+    [ADVICE_NO_RECOVERY] = {"All fixes, no job recovery", "no-recovery"},
+    [ADVICE_SAFE] = {"Safe fixes", "safe-fixes"},
+    [ADVICE_SAFE_NO_XRS] = {"Safe fixes but -Xrs", "safe-fixes-no-xrs"},
+    [ADVICE_SAFE_NO_RECOVERY] = {"Safe fixes, no job recovery", "safe-fixes-no-recovery"},
+    [ADVICE_CURRENT] = {"Only indispensable fixes", "current"},
+    [ADVICE_AS_WRITTEN] = {"As written", "as-written"},
+    [ADVICE_COMPACTED] = {"All fixes, with enableCompact", "compacted"},
+    [ADVICE_HELD_BACK] = {"All fixes, with job recovery", "held-back"},
+    [ADVICE_ACCEPTING] = {"With accepted duplicates", "with-duplicates"}};
 
 const char *advice_row_label(enum advice_row_id id)
 {
@@ -30,40 +30,103 @@ const char *advice_row_name(enum advice_row_id id)
     return kinds[id].name;
 }
 
-bool advice_row_keeps_failures(enum advice_row_id id)
-{
-    return id == ADVICE_NO_RESTART || id == ADVICE_NO_RESTART_OR_RECOVERY;
-}
-
-static bool is_tuned(const struct advice *advice, enum advice_row_id id)
-{
-    return kinds[id].is_tuned && advice->n_tunings > 0 &&
-           (id == ADVICE_TUNED || advice->rows[ADVICE_TUNED].step != CHOICE_HARMFUL_TUNING);
-}
-
 bool advice_has_tuning(const struct advice *advice)
 {
-    return is_tuned(advice, advice->chosen);
+    return advice->rows[advice->chosen].recipe.is_tuned;
+}
+
+// --- the options of a row ------------------------------------------------------------------------
+
+static struct advice_recipe find_recipe(const struct advice *advice, enum advice_row_id id)
+{
+    const bool is_sound =
+        id == ADVICE_TUNED || advice->rows[ADVICE_TUNED].step != CHOICE_HARMFUL_TUNING;
+    struct advice_recipe recipe = {0};
+
+    if ((id >= ADVICE_SAFE && id <= ADVICE_SAFE_NO_RECOVERY) || id == ADVICE_ACCEPTING) {
+        return advice->rows[id].recipe;
+    }
+    recipe.withheld = proposal_rules_set(recipe.withheld, hazard_find("STOP"), id == ADVICE_NO_XRS);
+    recipe.lacks_recovery = id == ADVICE_NO_RECOVERY;
+    recipe.is_tuned = advice->n_tunings > 0 && is_sound &&
+                      (id == ADVICE_TUNED || id == ADVICE_NO_XRS || id == ADVICE_COMPACTED);
+    return recipe;
+}
+
+static struct advice_recipe build_plan(const struct advice *advice, struct proposal_choice choice,
+                                       struct advice_recipe recipe, struct hazard_report *plan)
+{
+    choice.withheld = recipe.withheld;
+    choice.lacks_recovery = recipe.lacks_recovery;
+    proposal_build_plan(&advice->proposal, &choice, plan);
+    recipe.is_tuned = recipe.is_tuned && advice_can_tune(advice, plan);
+    if (recipe.is_tuned) {
+        advice_add_tuning(advice, plan);
+    }
+    return recipe;
+}
+
+struct advice_recipe advice_build_plan(const struct advice *advice, struct advice_recipe recipe,
+                                       struct hazard_report *plan)
+{
+    return build_plan(advice, advice->proposal.choice, recipe, plan);
+}
+
+static void build_row(struct advice *advice, enum advice_row_id id)
+{
+    struct advice_row *row = &advice->rows[id];
+    struct proposal_choice choice = advice->proposal.choice;
+
+    choice.has_fixes = id != ADVICE_CURRENT;
+    choice.ignores_comment = id == ADVICE_HELD_BACK || id == ADVICE_COMPACTED;
+    if (id != ADVICE_AS_WRITTEN) {
+        row->recipe = build_plan(advice, choice, find_recipe(advice, id), &row->plan);
+    }
+}
+
+// The options can depend on those that are missing, which is no error of the user's.
+bool advice_can_start(struct advice *advice, const struct hazard_report *part)
+{
+    const struct hazard_report *all = &advice->proposal.plan;
+    struct advise_job *job = &advice->job;
+    struct hazard_context context = job->context;
+    struct scenario scenario;
+    bool starts = advise_job_load(job, &(struct advise_variant){.plan = part}, NONE, &scenario) &&
+                  scenario.config.rejection == MODEL_ROOT_UNKNOWN;
+
+    scenario_release(&scenario);
+    if (job->status == ADVISE_INVALID) {
+        scenario_release(&job->rejected);
+        job->status = ADVISE_OK;
+    }
+    context.applied = part;
+    for (uint32_t i = 0; starts && i < all->n_findings; i++) {
+        const struct hazard *hazard = all->findings[i].hazard;
+
+        starts = !hazard->prevents_start || !hazard_applies(&context, hazard);
+    }
+    return starts;
 }
 
 // --- measuring -----------------------------------------------------------------------------------
 
 // Types with the same number of runs share their fault-free runs and their prefixes.
-struct advise_cells advice_simulate_row(struct advice *advice, struct advise_variant variant)
+struct advise_cells advice_simulate_row(struct advice *advice, struct advise_variant variant,
+                                        unsigned types)
 {
     struct advise_cells all = {{NULL}};
 
     for (enum scenario_failure_type first = 0; first < SCENARIO_FAILURE_COUNT; first++) {
-        unsigned types = 0;
+        unsigned alike = 0;
 
         variant.runs = advice->runs[first];
         for (enum scenario_failure_type type = first; type < SCENARIO_FAILURE_COUNT; type++) {
-            types |= advice->runs[type] == variant.runs ? ADVISE_ONLY(type) : 0;
+            alike |= advice->runs[type] == variant.runs ? ADVISE_ONLY(type) : 0;
         }
-        if (variant.runs == 0 || all.of[first] != NULL) {
+        if (variant.runs == 0 || (types & ADVISE_ONLY(first)) == 0 || all.of[first] != NULL) {
             continue;
         }
-        const struct advise_cells some = advise_simulate(&advice->job, &variant, types);
+        const struct advise_cells some = advise_simulate(&advice->job, &variant, alike & types);
 
         for (enum scenario_failure_type type = first; type < SCENARIO_FAILURE_COUNT; type++) {
             all.of[type] = some.of[type] != NULL ? some.of[type] : all.of[type];
@@ -72,47 +135,32 @@ struct advise_cells advice_simulate_row(struct advice *advice, struct advise_var
     return all;
 }
 
-enum counting { ALL_RUNS, FOR_CHOICE, FOR_CHOICE_WITH_DUPLICATES };
-
-static void count_for_choice(const struct run_observation *run, bool replays_history,
-                             bool accepts_duplicates, struct choice_cell *cell)
-{
-    struct run_observation counted[2];
-
-    for (uint32_t i = 0, n = experiment_counted_runs(run, replays_history, counted); i < n; i++) {
-        choice_count(cell, &counted[i], accepts_duplicates);
-    }
-}
-
+// Counts all runs of all jobs, whatever the user accepts.
 static void count_cells(const struct advice *advice, const struct advise_cells *cells,
-                        enum counting counting, struct choice_cell counts[SCENARIO_FAILURE_COUNT])
+                        struct choice_cell counts[SCENARIO_FAILURE_COUNT])
 {
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         counts[type] = (struct choice_cell){0};
         for (uint32_t job = 0; job < advice->job.fleet.n_jobs; job++) {
             const struct database_runs *runs = advise_cell_runs(cells->of[type], job);
-            const bool replays_history =
-                type == SCENARIO_FAILURE_SCENARIO && advise_job_has_history(&advice->job, job);
 
-            for (const struct run_observation *run = runs->runs; run < runs->runs + runs->n;
-                 run++) {
-                if (counting == ALL_RUNS) {
-                    choice_count(&counts[type], run, false);
-                } else if (type != NONE) {
-                    count_for_choice(run, replays_history, counting == FOR_CHOICE_WITH_DUPLICATES,
-                                     &counts[type]);
-                }
+            for (uint64_t i = 0; i < runs->n; i++) {
+                choice_count(&counts[type], &runs->runs[i]);
             }
         }
     }
 }
 
 void advice_count_for_choice(const struct advice *advice, const struct advise_cells *cells,
-                             bool accepts_duplicates,
                              struct choice_cell counts[SCENARIO_FAILURE_COUNT])
 {
-    count_cells(advice, cells, accepts_duplicates ? FOR_CHOICE_WITH_DUPLICATES : FOR_CHOICE,
-                counts);
+    const uint64_t accepted_causes = advise_accepted_causes(&advice->job);
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct advise_cell *cell = type != NONE ? cells->of[type] : NULL;
+
+        counts[type] = choice_cell_of(advise_cell_sample(&advice->job, cell, 0), accepted_causes);
+    }
 }
 
 static double mean_of(const struct run_summary *summary, enum run_cost cost)
@@ -120,28 +168,11 @@ static double mean_of(const struct run_summary *summary, enum run_cost cost)
     return summary->costs[cost].n > 0 ? summary->costs[cost].mean : 0;
 }
 
-static void build_row(struct advice *advice, enum advice_row_id id)
-{
-    struct proposal_choice choice = advice->proposal.choice;
-
-    choice.has_fixes = id != ADVICE_CURRENT;
-    choice.ignores_comment = id == ADVICE_HELD_BACK || id == ADVICE_COMPACTED;
-    choice.lacks_xrs = id == ADVICE_NO_XRS;
-    choice.lacks_recovery = id == ADVICE_NO_RECOVERY || id == ADVICE_NO_RESTART_OR_RECOVERY;
-    choice.keeps_failures = advice_row_keeps_failures(id);
-    if (id != ADVICE_AS_WRITTEN) {
-        proposal_build_plan(&advice->proposal, &choice, &advice->rows[id].plan);
-    }
-    if (is_tuned(advice, id)) {
-        advice_add_tuning(advice, &advice->rows[id].plan);
-    }
-}
-
 void advice_fill_row(struct advice *advice, struct advise_variant variant, struct advice_row *row)
 {
-    row->cells = advice_simulate_row(advice, variant);
+    row->cells = advice_simulate_row(advice, variant, ALL_TYPES);
     row->is_measured = true;
-    count_cells(advice, &row->cells, ALL_RUNS, row->counts);
+    count_cells(advice, &row->cells, row->counts);
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         const struct run_summary summary = advise_summarize(&advice->job, row->cells.of[type]);
 
@@ -172,7 +203,7 @@ void advice_measure_row(struct advice *advice, enum advice_row_id id)
     row->is_repeated = false;
     row->step = CHOICE_NOT_COMPARED;
     for (enum advice_row_id other = 0; id < ADVICE_CURRENT && other < id; other++) {
-        row->is_repeated |= advice->rows[other].cells.of[NONE] == row->cells.of[NONE];
+        row->is_repeated |= advice->rows[other].is_measured && advice_rows_agree(advice, other, id);
     }
 }
 
@@ -207,10 +238,10 @@ void advice_count_runs(struct advice *advice)
         advice->runs[SCENARIO_FAILURE_SCENARIO] = advise_many_runs(job);
     }
     build_row(advice, first);
-    const struct advise_cells cells =
-        advice_simulate_row(advice, (struct advise_variant){.plan = &advice->rows[first].plan});
+    const struct advise_cells cells = advice_simulate_row(
+        advice, (struct advise_variant){.plan = &advice->rows[first].plan}, ALL_TYPES);
 
-    count_cells(advice, &cells, ALL_RUNS, counts);
+    count_cells(advice, &cells, counts);
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         if (counts[type].bad > 0 && counts[type].bad < counts[type].runs &&
             advice->runs[type] < advise_many_runs(job)) {
@@ -228,7 +259,7 @@ static bool add_runs_of_bless(struct advice *advice)
     struct choice_cell counts[SCENARIO_FAILURE_COUNT];
     bool has_added = false;
 
-    count_cells(advice, &cells, ALL_RUNS, counts);
+    count_cells(advice, &cells, counts);
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
         const struct choice_cell *few = &chosen->counts[type];
 
@@ -255,7 +286,7 @@ static bool add_drains(struct advice *advice)
     }
     const struct advise_cells cells = advise_simulate(&advice->job, &variant, ADVISE_ONLY(drain));
 
-    count_cells(advice, &cells, ALL_RUNS, counts);
+    count_cells(advice, &cells, counts);
     advice->runs[drain] = counts[drain].wrong > 0 ? variant.runs : advice->runs[drain];
     return counts[drain].wrong > 0;
 }
@@ -266,53 +297,27 @@ bool advice_add_runs(struct advice *advice)
     return (advice_can_be_checked(advice) && add_runs_of_bless(advice)) || add_drains(advice);
 }
 
-// --- what no run needs to show -------------------------------------------------------------------
-
-static bool ends_at_failures(const struct choice_cell counts[SCENARIO_FAILURE_COUNT])
+void advice_confirm_harm(struct advice *advice)
 {
-    const struct choice_cell *crash = &counts[SCENARIO_FAILURE_KILLED];
-    const struct choice_cell *loss = &counts[SCENARIO_FAILURE_WORKER_LOST];
+    const uint32_t many = advise_many_runs(&advice->job);
+    bool has_added = false;
 
-    return choice_share(crash, crash->failed) > MOST_RUNS &&
-           choice_share(loss, loss->failed) > MOST_RUNS;
-}
-
-static bool damages_output(const struct hazard_context *context, const struct hazard *rule)
-{
-    struct hazard_finding finding;
-
-    return rule->impact == HAZARD_WRONG_OUTPUT && hazard_test(context, rule, &finding) &&
-           hazard_finding_is_open(&finding) && finding.severity == HAZARD_ERROR &&
-           finding.damage != HAZARD_DAMAGE_NONE;
-}
-
-bool advice_is_wrong_anyway(const struct advice *advice)
-{
-    return advice->rows[ADVICE_CURRENT].counts[SCENARIO_FAILURE_NONE].silent > 0;
-}
-
-bool advice_risks_output(const struct advice *advice, const struct hazard_report *plan,
-                         const struct choice_cell counts[SCENARIO_FAILURE_COUNT],
-                         bool accepts_duplicates)
-{
-    const struct advice_row *current = &advice->rows[ADVICE_CURRENT];
-    const struct hazard *sink = hazard_find("SINK-TWICE");
-    struct hazard_context before = advice->job.context;
-    struct hazard_context after = before;
-    // The runs judge added duplicates, unless other wrong output hides them.
-    const bool judges_sink = !accepts_duplicates && advice_is_wrong_anyway(advice);
-
-    before.applied = &current->plan;
-    after.applied = plan;
-    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
-        const struct hazard *rule = hazard_at(i);
-
-        if ((rule != sink || judges_sink) && damages_output(&after, rule) &&
-            !damages_output(&before, rule)) {
-            return true;
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        if (advice_has_type(advice, type) && advice->runs[type] < many &&
+            advice_rate(advice, &advice->rows[ADVICE_AS_WRITTEN], &advice->rows[advice->chosen],
+                        type)
+                    .overall == CLAIM_WORSE) {
+            advice->runs[type] = many;
+            has_added = true;
         }
     }
-    return !accepts_duplicates && hazard_can_duplicate(&after.job) &&
-           ends_at_failures(current->counts) && !ends_at_failures(counts) &&
-           hazard_applies(&after, sink);
+    for (enum advice_row_id id = 0; has_added && id < ADVICE_ROWS; id++) {
+        struct advice_row *row = &advice->rows[id];
+
+        if (row->is_measured && (advice_rows_agree(advice, id, ADVICE_AS_WRITTEN) ||
+                                 advice_rows_agree(advice, id, advice->chosen) ||
+                                 advice_rows_agree(advice, id, advice->with_duplicates))) {
+            advice_fill_row(advice, (struct advise_variant){.plan = &row->plan}, row);
+        }
+    }
 }

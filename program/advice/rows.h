@@ -14,18 +14,34 @@ void advice_count_runs(struct advice *advice);
 bool advice_add_runs(struct advice *advice);
 // Simulates options as often as a row, and fills the figures of `row`.
 void advice_fill_row(struct advice *advice, struct advise_variant variant, struct advice_row *row);
-// Builds the plan of a row and simulates it. The row ADVICE_CURRENT must come first.
+// Replaces `plan` by that of a recipe. Returns the recipe without a tuning that cannot act.
+struct advice_recipe advice_build_plan(const struct advice *advice, struct advice_recipe recipe,
+                                       struct hazard_report *plan);
+// Builds the plan of a row and simulates it. The row ADVICE_CURRENT must come first. The rows from
+// the search and ADVICE_ACCEPTING must have their recipes.
 void advice_measure_row(struct advice *advice, enum advice_row_id id);
-// Simulates other options as often as a row.
-struct advise_cells advice_simulate_row(struct advice *advice, struct advise_variant variant);
-// Counts the runs by which the rule judges a row: those that met a failure.
+// Simulates other options as often as a row, under those of its failure types that are in a set.
+struct advise_cells advice_simulate_row(struct advice *advice, struct advise_variant variant,
+                                        unsigned types);
+// Counts the runs of a single job by which the rule judges a row.
 void advice_count_for_choice(const struct advice *advice, const struct advise_cells *cells,
-                             bool accepts_duplicates,
                              struct choice_cell counts[SCENARIO_FAILURE_COUNT]);
-// Whether a plan with these runs lets a job continue whose sink can then repeat rows, or brings in
-// an error of `lint` that damages the output. The row ADVICE_CURRENT must have been measured.
-bool advice_risks_output(const struct advice *advice, const struct hazard_report *plan,
-                         const struct choice_cell counts[SCENARIO_FAILURE_COUNT],
-                         bool accepts_duplicates);
+// Whether Flink would start the job with a part of the proposed fixes.
+bool advice_can_start(struct advice *advice, const struct hazard_report *part);
+// Gives the types under which the chosen row is clearly worse than the job as written enough runs
+// to say by how much. Only the rows that the screen compares get them.
+void advice_confirm_harm(struct advice *advice);
+
+// table.c: the comment that suppresses RECOVERY-OFF and so holds fixes back, or NULL.
+const struct config_allowance *advice_find_holding_comment(const struct advice *advice);
+
+// output.c: whether the runs of some job add wrong output to those of the row ADVICE_CURRENT.
+bool advice_adds_output(const struct advice *advice, const struct advise_cells *cells);
+// The set of the failure types under which one job's runs add it to these.
+unsigned advice_find_added_output(const struct advice *advice, const struct advise_cells *current,
+                                  const struct advise_cells *cells, uint32_t job);
+
+// search.c: returns the recipe with those fixes of `start` that add no wrong output.
+struct advice_recipe advice_search(struct advice *advice, struct advice_recipe start);
 
 #endif

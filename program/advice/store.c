@@ -96,16 +96,19 @@ static void describe_without_secrets(struct advice *advice, struct sweep_advice 
 {
     const struct hazard_report plan = advice->plan;
     const struct hazard_report changes = advice->changes;
+    const char *database = advice->job.input.database;
 
     advice->plan = copy_report(&plan);
     advice->changes = copy_report(&changes);
     advice_hide_jvm_options(advice);
+    advice->job.input.database = NULL; // the file can be moved
     answer->n_leading = advice_add_summary(advice, &answer->screen);
     advice_sweep_json(advice, &answer->json);
     hazard_report_release(&advice->plan);
     hazard_report_release(&advice->changes);
     advice->plan = plan;
     advice->changes = changes;
+    advice->job.input.database = database;
 }
 
 int advice_store(struct advice *advice, const struct run_judgement *judgement,

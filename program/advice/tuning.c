@@ -11,6 +11,7 @@
 #include "hazards/print.h"
 #include "tuning/default_sweep.h"
 #include "tuning/text/text.h"
+#include "util/names.h"
 
 // Returns false if the path is no option that can be pasted.
 static bool add_option(struct hazard_overrides *options, const char *path, const char *stored)
@@ -72,20 +73,56 @@ void advice_select_tuning(struct advice *advice, uint32_t index)
     memcpy(advice->tuned_values, advice->tunings[index].values, sizeof(advice->tuned_values));
 }
 
+static bool has_log_option(const struct advice_tuning *tuning)
+{
+    for (uint32_t i = 0; i < tuning->options.n_sets; i += 2) {
+        const char *key = tuning->options.sets[i];
+
+        if (strcmp(key, KEY_MIN_PAUSE) == 0 || strcmp(key, KEY_FLUSH_INTERVAL) == 0 ||
+            strcmp(key, KEY_BUFFER_SIZE) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_restart_option(const struct advice_tuning *tuning)
+{
+    for (uint32_t i = 0; i < tuning->options.n_sets; i += 2) {
+        if (util_starts_with(tuning->options.sets[i], "restart-strategy.")) {
+            return true;
+        }
+    }
+    return false;
+}
+
 // No run can then show what a setting of the event log risks, so the least I/O would always win.
 static bool tunes_unused_log(const struct advice *advice, const struct advice_tuning *tuning)
 {
     const struct hazard_context context = proposal_context(&advice->proposal);
-    bool has_log_option = false;
 
-    for (uint32_t i = 0; i < tuning->options.n_sets; i += 2) {
-        const char *key = tuning->options.sets[i];
-
-        has_log_option |= strcmp(key, KEY_MIN_PAUSE) == 0 || strcmp(key, KEY_FLUSH_INTERVAL) == 0 ||
-                          strcmp(key, KEY_BUFFER_SIZE) == 0;
-    }
-    return has_log_option &&
+    return has_log_option(tuning) &&
            hazard_ha(&(struct hazard_check){.context = &context}) == MODEL_HA_NONE;
+}
+
+// The sweep had all fixes, and its values need those that this plan lacks.
+bool advice_can_tune(const struct advice *advice, const struct hazard_report *plan)
+{
+    const struct advice_tuning *tuning = &advice->tunings[advice->tuning];
+    const struct hazard_context swept = proposal_context(&advice->proposal);
+    struct hazard_context own = advice->job.context;
+    struct hazard_check with_all = {.context = &swept};
+    struct hazard_check with_plan = {.context = &own};
+
+    own.applied = plan;
+    const bool loses_log = (hazard_recovers(&with_all) && !hazard_recovers(&with_plan)) ||
+                           hazard_ha(&with_plan) == MODEL_HA_NONE;
+    const bool loses_restarts =
+        hazard_report_find(swept.applied, hazard_find("NO-RESTART")) != NULL &&
+        hazard_report_find(plan, hazard_find("NO-RESTART")) == NULL;
+
+    return !(loses_log && has_log_option(tuning)) &&
+           !(loses_restarts && has_restart_option(tuning));
 }
 
 static void note_untuned(struct advice *advice, const struct selection *selection)
@@ -107,7 +144,7 @@ void advice_take_tuning(struct advice *advice, const struct selection *selection
     const uint32_t n = advice->is_tuned ? ranking_rank(t, points, ADVICE_TUNINGS_MAX) : 0;
     const char *obstacle = NULL;
 
-    advice->compares_durations = ranking_compares_durations(t->grid);
+    advice->compares_durations = t->terms.compares_durations;
     for (uint32_t i = 0; i < n; i++) {
         if (!read_point(t->grid, points[i], &advice->tunings[i])) {
             obstacle = "some are not Flink's";

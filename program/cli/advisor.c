@@ -99,7 +99,7 @@ run_sweep(void *context, const struct advise_job *job, const struct scenario_swe
     return c->shared.drained ? ADVISE_INTERRUPTED : ADVISE_OK;
 }
 
-// `play` has the advice of `advise`. The command has no --db, because its additions make another
+// `play` has the advice of `advise`. The command has no --db, because some additions make another
 // sweep.
 static const char *describe_command(struct cli_advisor *advisor)
 {
@@ -164,6 +164,7 @@ struct advise_input cli_advisor_input(struct cli_advisor *advisor)
                          cli_arguments_is(advisor->shared.arguments, "format", "json"),
         .wants_gains = cli_arguments_value(advisor->shared.arguments, "verbose") != NULL,
         .command = describe_command(advisor),
+        .database = cli_arguments_value(advisor->shared.arguments, "db"),
         .accepts_duplicates = cli_arguments_value(advisor->shared.arguments, "accept") != NULL,
         .stored = advisor->cells,
         .version = RECOUP_VERSION,

@@ -135,13 +135,17 @@ struct config_setting {
     const char *unmasked;
 };
 
-// A comment "recoup: allow RULE until 2027-03-01, reason" (in any wrapper that has comments).
+#define CONFIG_LIMITED_RULE "SINK-TWICE" // the only one that a comment can limit
+
+// A comment "recoup: allow RULE until 2027-03-01, reason" (in any wrapper that has comments), or
+// the same with "limit".
 struct config_allowance {
     const char *rule;   // "K8S-RACE"
     const char *until;  // "2027-03-01"; "" where none is given
     const char *reason; // "" where none is given
     const char *path;
     uint32_t line;
+    bool is_limit; // it accepts today's duplicates, but no rise
 };
 
 // Whether a comment has a reason, and a date that has not passed. `today` may be NULL or "".
@@ -149,6 +153,8 @@ bool config_allowance_holds(const struct config_allowance *comment, const char *
 // Whether a configuration has such a comment on a rule.
 struct config;
 bool config_allows(const struct config *config, const char *rule, const char *today);
+// Returns such a comment that limits duplicate rows, or NULL. `config` may be NULL.
+const struct config_allowance *config_find_limit(const struct config *config, const char *today);
 
 enum config_workload_kind {
     CONFIG_WORKLOAD_NONE,     // the file only has options

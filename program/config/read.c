@@ -229,17 +229,19 @@ static bool allowance_read(struct scenario_memory *memory, const char *at, const
 {
     static const char mark[] = "recoup:";
     static const char verb[] = "allow ";
+    static const char limit[sizeof(verb)] = "limit ";
     at += strspn(at, "#-/* ");
     if (at >= end || !util_starts_with(at, mark)) {
         return false;
     }
     at += sizeof(mark) - 1;
     at += strspn(at, " ");
-    if (!util_starts_with(at, verb)) {
+    const bool is_limit = util_starts_with(at, limit);
+    if (!is_limit && !util_starts_with(at, verb)) {
         return false;
     }
     at += sizeof(verb) - 1;
-    *out = (struct config_allowance){.until = "", .reason = "", .line = line};
+    *out = (struct config_allowance){.until = "", .reason = "", .line = line, .is_limit = is_limit};
     out->rule = word_take(memory, &at);
     if (util_starts_with(at, "until ")) {
         at += strlen("until ");
@@ -302,6 +304,14 @@ static void read_allowances(struct config_reader *reader, struct scenario_memory
         if (comment == NULL || !allowance_read(memory, comment, end, line, &allowance)) {
             continue;
         }
+        if (allowance.is_limit && strcasecmp(allowance.rule, CONFIG_LIMITED_RULE) != 0) {
+            if (reader != NULL) {
+                config_complain(reader, false, line, 1,
+                                "only " CONFIG_LIMITED_RULE " can be limited, so this comment "
+                                "suppresses nothing; write 'allow' instead");
+            }
+            continue;
+        }
         struct util_date date;
         bool is_date = starts_like(allowance.until, DATE) &&
                        strlen(allowance.until) == strlen(DATE) &&
@@ -331,6 +341,17 @@ bool config_allowance_holds(const struct config_allowance *comment, const char *
 {
     return comment->until[0] != '\0' && comment->reason[0] != '\0' &&
            (today == NULL || strcmp(comment->until, today) >= 0);
+}
+
+const struct config_allowance *config_find_limit(const struct config *config, const char *today)
+{
+    for (uint32_t i = 0; config != NULL && i < config->n_allowances; i++) {
+        if (config->allowances[i].is_limit &&
+            config_allowance_holds(&config->allowances[i], today)) {
+            return &config->allowances[i];
+        }
+    }
+    return NULL;
 }
 
 bool config_allows(const struct config *config, const char *rule, const char *today)

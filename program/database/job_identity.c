@@ -51,7 +51,7 @@ static void add_comments(const struct scenario *scenario, struct util_text *text
         const struct config_allowance *comment = &scenario->flink->allowances[i];
 
         if (config_allowance_holds(comment, scenario->today)) {
-            util_text_format(text, "allow %s\n", comment->rule);
+            util_text_format(text, "%s %s\n", comment->is_limit ? "limit" : "allow", comment->rule);
         }
     }
 }

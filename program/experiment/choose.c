@@ -5,6 +5,7 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "experiment/design.h"
 #include "util/allocate.h"
 
 #define SAME_SHARE 0.01  // of the runs
@@ -13,14 +14,12 @@
 #define SAME_WRONG 1.25  // likewise
 #define LESS_DELAY 0.9   // likewise
 #define SAME_COST (CHOICE_SAME_COST_PERCENT / 100.0)
-#define SLOWDOWN_MAX 0.05 // relative
-#define ROUNDING 1e-9     // a share that equals its limit is within it
+#define ROUNDING 1e-9 // a share that equals its limit is within it
 
-void choice_count(struct choice_cell *cell, const struct run_observation *run,
-                  bool accepts_duplicates)
+void choice_count(struct choice_cell *cell, const struct run_observation *run)
 {
     const bool has_failed = !run_has_finished(run);
-    const bool is_wrong = run->has_wrong_output && (run->lacks_rows || !accepts_duplicates);
+    const bool is_wrong = rating_is_wrong(run, cell->accepted_causes);
 
     cell->runs++;
     cell->failed += has_failed;
@@ -29,26 +28,33 @@ void choice_count(struct choice_cell *cell, const struct run_observation *run,
     cell->bad += has_failed || is_wrong;
 }
 
+struct choice_cell choice_cell_of(struct rating_cell sample, uint64_t accepted_causes)
+{
+    struct choice_cell cell = {.sample = sample, .accepted_causes = accepted_causes};
+    struct run_observation counted[2];
+
+    for (size_t r = 0; r < sample.n; r++) {
+        const uint32_t n =
+            experiment_counted_runs(&sample.runs[r], sample.replays_history, counted);
+
+        for (uint32_t i = 0; i < n; i++) {
+            choice_count(&cell, &counted[i]);
+        }
+    }
+    return cell;
+}
+
 double choice_share(const struct choice_cell *cell, uint32_t count)
 {
     return cell->runs > 0 ? (double)count / cell->runs : 0;
 }
 
-bool choice_rises_clearly(const struct choice_cell *a, uint32_t before, const struct choice_cell *b,
-                          uint32_t after)
-{
-    const double p = choice_share(a, before);
-    const double q = choice_share(b, after);
-
-    return q - p > 2 * sqrt(p * (1 - p) / fmax(1, a->runs) + q * (1 - q) / fmax(1, b->runs));
-}
-
-enum measure { FAILED, WRONG, SILENT, BAD };
+enum measure { FAILED, WRONG, SILENT };
 
 static double share_of(const struct choice_cell *cell, enum measure measure)
 {
     const uint32_t counts[] = {
-        [FAILED] = cell->failed, [WRONG] = cell->wrong, [SILENT] = cell->silent, [BAD] = cell->bad};
+        [FAILED] = cell->failed, [WRONG] = cell->wrong, [SILENT] = cell->silent};
 
     return choice_share(cell, counts[measure]);
 }
@@ -65,26 +71,61 @@ static double mean_of(const struct choice_cell *cells, uint32_t n_cells, enum me
     return n > 0 ? sum / n : 0;
 }
 
-// The standard error of that mean.
-static double error_of(const struct choice_cell *cells, uint32_t n_cells, enum measure measure)
-{
-    double variance = 0;
-    uint32_t n = 0;
-
-    for (const struct choice_cell *cell = cells; cell < cells + n_cells; cell++) {
-        const double share = share_of(cell, measure);
-
-        variance += cell->runs > 0 ? share * (1 - share) / cell->runs : 0;
-        n += cell->runs > 0;
-    }
-    return n > 0 ? sqrt(variance) / n : 0;
-}
-
 struct choice_shares choice_mean(const struct choice_cell *cells, uint32_t n_cells)
 {
     return (struct choice_shares){.failed = mean_of(cells, n_cells, FAILED),
                                   .wrong = mean_of(cells, n_cells, WRONG),
                                   .silent = mean_of(cells, n_cells, SILENT)};
+}
+
+// --- added wrong output --------------------------------------------------------------------------
+
+static enum claim_state rate(const struct choice_cell *before, const struct choice_cell *after,
+                             enum rating_measure measure)
+{
+    const struct rating_terms terms = {.accepted_causes = after->accepted_causes,
+                                       .measures = RATING_ONLY(measure)};
+
+    return rating_of_change(&before->sample, &after->sample, 1, terms).of[measure].state;
+}
+
+// A sink that repeats rows today can do so in one run more by chance. Any other cause is new.
+static bool has_other_cause(const struct choice_cell *cells, uint32_t n_cells)
+{
+    for (const struct choice_cell *cell = cells; cell < cells + n_cells; cell++) {
+        const uint64_t others = rating_with_duplicates(cell->accepted_causes, true);
+
+        if (cell->silent > 0 && choice_cell_of(cell->sample, others).silent > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Duplicates that come with a failure alert the owner. Only the owner may make them silent.
+bool choice_adds_output_in(const struct choice_cell *current, const struct choice_cell *row,
+                           uint32_t n_cells, uint32_t cell)
+{
+    return row[cell].silent > 0 &&
+           (rate(&current[cell], &row[cell], RATING_WRONG) == CLAIM_WORSE ||
+            (has_other_cause(&row[cell], 1) && !has_other_cause(current, n_cells)));
+}
+
+uint32_t choice_find_added_output(const struct choice_cell *current, const struct choice_cell *row,
+                                  uint32_t n_cells)
+{
+    uint32_t worst = CHOICE_NONE;
+    double largest = -HUGE_VAL;
+
+    for (uint32_t i = 0; i < n_cells; i++) {
+        const double rise = share_of(&row[i], SILENT) - share_of(&current[i], SILENT);
+
+        if (rise > largest && choice_adds_output_in(current, row, n_cells, i)) {
+            worst = i;
+            largest = rise;
+        }
+    }
+    return worst;
 }
 
 // --- the steps -----------------------------------------------------------------------------------
@@ -120,27 +161,20 @@ static void drop(const struct table *table, struct choice_row *row, const struct
     }
 }
 
-// Duplicates that come with a failure alert the owner. Only the owner may make them silent.
-static bool adds_wrong_output(const struct choice_row *row, const struct choice_row *current,
-                              uint32_t n_cells)
-{
-    for (uint32_t i = 0; i < n_cells; i++) {
-        const double rise = share_of(&row->cells[i], SILENT) - share_of(&current->cells[i], SILENT);
-
-        if (rise > OWNER_SHARE + ROUNDING) {
-            return true;
-        }
-    }
-    return row->risks_output ||
-           (has_silent_runs(row, n_cells) && !has_silent_runs(current, n_cells));
-}
-
 static void drop_harmful(const struct table *table, const struct choice_row *current)
 {
     for (struct choice_row *row = table->rows; row < table->end; row++) {
-        if (is_left(row) && row->slowdown > SLOWDOWN_MAX) {
+        if (!is_left(row)) {
+            continue;
+        }
+        const uint32_t cell = choice_find_added_output(current->cells, row->cells, table->n_cells);
+
+        if (row->slowdown > STATS_SLOWDOWN_MAX) {
             row->step = CHOICE_SLOWS_JOB;
-        } else if (is_left(row) && adds_wrong_output(row, current, table->n_cells)) {
+        } else if (cell != CHOICE_NONE) {
+            row->step = CHOICE_ADDS_WRONG_OUTPUT;
+            row->cell = cell;
+        } else if (row->risks_output) {
             drop(table, row, current, SILENT, CHOICE_ADDS_WRONG_OUTPUT);
         }
     }
@@ -150,19 +184,13 @@ static void drop_harmful(const struct table *table, const struct choice_row *cur
 // can meet a worse one.
 static void drop_worse_than_rejected(const struct table *table, const struct choice_row *current)
 {
-    const uint32_t n = table->n_cells;
-
     for (struct choice_row *row = table->rows; row < table->end; row++) {
-        const double rise = mean_of(row->cells, n, BAD) - mean_of(current->cells, n, BAD);
-        const double a = error_of(row->cells, n, BAD);
-        const double b = error_of(current->cells, n, BAD);
-
-        if (is_left(row) && rise > SAME_SHARE + 2 * sqrt(a * a + b * b)) {
-            const bool has_more_failures =
-                mean_of(row->cells, n, FAILED) > mean_of(current->cells, n, FAILED);
-
-            drop(table, row, current, BAD,
-                 has_more_failures ? CHOICE_MORE_FAILURES : CHOICE_MORE_WRONG_OUTPUT);
+        for (uint32_t i = 0; is_left(row) && i < table->n_cells; i++) {
+            if (rate(&current->cells[i], &row->cells[i], RATING_FAILED) == CLAIM_WORSE &&
+                rate(&current->cells[i], &row->cells[i], RATING_WRONG) != CLAIM_BETTER) {
+                row->step = CHOICE_MORE_FAILURES;
+                row->cell = i;
+            }
         }
     }
 }
@@ -218,15 +246,13 @@ static bool has_less_delay(const struct choice_row *row, const struct choice_row
     return row->delay > 0 && row->delay < LESS_DELAY * other->delay;
 }
 
-// Under some type, by more than two standard errors.
+// Clearly, under some type.
 static bool fails_more(const struct choice_row *row, const struct choice_row *other,
                        uint32_t n_cells)
 {
     for (uint32_t i = 0; i < n_cells; i++) {
-        const struct choice_cell *a = &other->cells[i];
-        const struct choice_cell *b = &row->cells[i];
-
-        if (choice_rises_clearly(a, a->failed, b, b->failed)) {
+        if (row->cells[i].failed > other->cells[i].failed &&
+            rate(&other->cells[i], &row->cells[i], RATING_FAILED) == CLAIM_WORSE) {
             return true;
         }
     }
@@ -331,7 +357,7 @@ static const struct {
     [CHOICE_NOT_COMPARED] = {"not-compared", "it took no part in a choice"},
     [CHOICE_REJECTED] = {"flagged", "a rule rejects it"},
     [CHOICE_EXCEEDS_BOUND] = {"exceeds-bound", "it misses a requirement"},
-    [CHOICE_HARMFUL_TUNING] = {"harmful-tuning", "its tuning adds delay or lost work"},
+    [CHOICE_HARMFUL_TUNING] = {"harmful-tuning", "its values add delay or lost work"},
     [CHOICE_SLOWS_JOB] = {"slows-job", "it makes a run without faults over 5% slower"},
     [CHOICE_ADDS_WRONG_OUTPUT] = {"wrong-output", "it lets the job finish with wrong output"},
     [CHOICE_MORE_WRONG_OUTPUT] = {"less-safe", "another configuration has less wrong output"},

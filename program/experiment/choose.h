@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "experiment/run/observation.h"
+#include "experiment/rating.h"
 
 #define CHOICE_NONE UINT32_MAX
 #define CHOICE_SAME_COST_PERCENT 5 // a row within this share of the lowest cost is as good
@@ -20,6 +20,9 @@ struct choice_cell {
     uint32_t wrong;  // output, which includes what a failed run has left
     uint32_t silent; // those of them that have finished, so that nothing alerts the owner
     uint32_t bad;    // failed or wrong
+    // The runs themselves, which the rule compares in pairs, and what their counts omit.
+    struct rating_cell sample;
+    uint64_t accepted_causes;
 };
 
 struct choice_shares { // means over the cells
@@ -60,14 +63,20 @@ struct choice_row {
     uint32_t cell; // that counts most against a row which its runs rule out
 };
 
-// Counts a run. Wrong output that lacks no rows does not count if the user accepts duplicates.
-void choice_count(struct choice_cell *cell, const struct run_observation *run,
-                  bool accepts_duplicates);
+// Counts a run, without the wrong output of the cell's accepted causes.
+void choice_count(struct choice_cell *cell, const struct run_observation *run);
+// Returns the cell with which the rule judges some runs. It counts those that met a failure.
+struct choice_cell choice_cell_of(struct rating_cell sample, uint64_t accepted_causes);
+// Returns the index of the cell in which a row adds the most wrong output to the current one, or
+// CHOICE_NONE if it adds none. That is a clear rise of the silent runs, or the job's first such run
+// with another cause than its sink.
+uint32_t choice_find_added_output(const struct choice_cell *current, const struct choice_cell *row,
+                                  uint32_t n_cells);
+// Whether the row adds wrong output in the cell with this index.
+bool choice_adds_output_in(const struct choice_cell *current, const struct choice_cell *row,
+                           uint32_t n_cells, uint32_t cell);
 // The share of a cell's runs that a count of it makes up; 0 without runs.
 double choice_share(const struct choice_cell *cell, uint32_t count);
-// Whether the share of `after` in `b` exceeds that of `before` in `a` by two standard errors.
-bool choice_rises_clearly(const struct choice_cell *a, uint32_t before, const struct choice_cell *b,
-                          uint32_t after);
 // The shares of a row's cells; 0 without runs.
 struct choice_shares choice_mean(const struct choice_cell *cells, uint32_t n_cells);
 // Returns the row to take, or CHOICE_NONE if no candidate passes the first step. The rows are in

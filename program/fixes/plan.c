@@ -15,10 +15,40 @@
 #include "hazards/heap.h"
 #include "hazards/keys.h"
 #include "loader/flink_keys.h"
+#include "sim/assert.h"
 #include "util/allocate.h"
 
 #define NONE SCENARIO_FAILURE_NONE
 #define RESTART_TEST_RUNS 320u
+
+static uint32_t index_of(const struct hazard *rule)
+{
+    uint32_t index = 0;
+
+    while (hazard_at(index) != rule) {
+        index++;
+    }
+    SIM_ALWAYS(index < PROPOSAL_RULES_MAX);
+    return index;
+}
+
+bool proposal_rules_have(const struct proposal_rules *rules, const struct hazard *rule)
+{
+    const uint32_t index = index_of(rule);
+
+    return (rules->bits[index / 64] >> index % 64 & 1) != 0;
+}
+
+struct proposal_rules proposal_rules_set(struct proposal_rules rules, const struct hazard *rule,
+                                         bool is_member)
+{
+    const uint32_t index = index_of(rule);
+    const uint64_t bit = UINT64_C(1) << index % 64;
+
+    rules.bits[index / 64] =
+        is_member ? rules.bits[index / 64] | bit : rules.bits[index / 64] & ~bit;
+    return rules;
+}
 
 // --- the plan of a choice ------------------------------------------------------------------------
 
@@ -29,7 +59,7 @@ static bool prevents_unseen_damage(const struct hazard *hazard)
 }
 
 // Anything is better than a job that Flink rejects, or one that a recovery damages.
-static bool is_required(const struct proposal *proposal, const struct hazard *hazard)
+bool proposal_requires(const struct proposal *proposal, const struct hazard *hazard)
 {
     return hazard->loses_rows || hazard->rules_out_recovery || hazard->prevents_start ||
            prevents_unseen_damage(hazard) ||
@@ -45,11 +75,9 @@ static bool skips(const struct proposal *proposal, const struct proposal_choice 
         }
     }
     return (choice->lacks_recovery && hazard->enables_recovery) ||
-           (choice->lacks_xrs && hazard == hazard_find("STOP")) ||
-           (choice->keeps_failures &&
-            (hazard == hazard_find("NO-RESTART") || hazard == hazard_find("NO-HA"))) ||
+           proposal_rules_have(&choice->withheld, hazard) ||
            (choice->keeps_restart_strategy && hazard == hazard_find("NO-RESTART")) ||
-           (!choice->has_fixes && !is_required(proposal, hazard));
+           (!choice->has_fixes && !proposal_requires(proposal, hazard));
 }
 
 // It comes first, because it makes the fixes of a recovery unnecessary. A rule that demands it
@@ -258,8 +286,9 @@ static struct proposal_choice leave_out_fix(const struct proposal *proposal,
     if (comes_with_recovery && is_needed) {
         return leave_out(disabled, finding->hazard);
     }
-    return is_required(proposal, finding->hazard) ? proposal->choice
-                                                : leave_out(proposal->choice, finding->hazard);
+    return proposal_requires(proposal, finding->hazard)
+               ? proposal->choice
+               : leave_out(proposal->choice, finding->hazard);
 }
 
 // The later fixes of a plan follow from the earlier ones, so they are tried first.

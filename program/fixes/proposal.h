@@ -10,12 +10,23 @@
 
 #define PROPOSAL_LEFT_OUT_MAX 8u
 
+#define PROPOSAL_RULES_MAX 128u
+
+struct proposal_rules { // a set of them; plain data
+    uint64_t bits[PROPOSAL_RULES_MAX / 64];
+};
+
+// Whether a set has a rule.
+bool proposal_rules_have(const struct proposal_rules *rules, const struct hazard *rule);
+// Returns a set with or without a rule.
+struct proposal_rules proposal_rules_set(struct proposal_rules rules, const struct hazard *rule,
+                                         bool is_member);
+
 // A plan is a function of these choices.
 struct proposal_choice {
     bool has_fixes; // false: only those that belong to every row
-    bool lacks_xrs;
-    bool lacks_recovery;
-    bool keeps_failures; // as if NO-RESTART and NO-HA were suppressed
+    struct proposal_rules withheld; // as if they were suppressed
+    bool lacks_recovery;            // it is turned off if the job has it
     bool delays_restarts;
     bool keeps_restart_strategy; // because a sweep varies one of its options
     bool ignores_comment;        // that suppresses RECOVERY-OFF
@@ -42,6 +53,8 @@ void proposal_release(struct proposal *proposal);
 // Replaces `plan` by that of a choice.
 void proposal_build_plan(const struct proposal *proposal, const struct proposal_choice *choice,
                          struct hazard_report *plan);
+// Whether a rule's fix belongs to every plan.
+bool proposal_requires(const struct proposal *proposal, const struct hazard *rule);
 // Simulates a variant with the plan of a choice, under a set of failure types.
 struct advise_cells proposal_simulate(struct proposal *proposal,
                                       const struct proposal_choice *choice,

@@ -142,7 +142,9 @@ static void find_suppression(const struct hazard_context *context, struct hazard
         if (is_refuted(context, finding, comment)) {
             finding->refuted = comment;
         } else if (config_allowance_holds(comment, context->today)) {
-            finding->accepted = comment;
+            const bool has_limit = finding->accepted != NULL && finding->accepted->is_limit;
+
+            finding->accepted = has_limit ? finding->accepted : comment;
         } else {
             finding->expired = comment;
         }
@@ -155,6 +157,11 @@ const struct config_allowance *hazard_find_suppression(const struct hazard_conte
     struct hazard_finding finding = {.hazard = hazard};
     find_suppression(context, &finding);
     return finding.accepted;
+}
+
+const struct config_allowance *hazard_find_limit(const struct hazard_context *context)
+{
+    return config_find_limit(context->config, context->today);
 }
 
 bool hazard_is_suppressed(const struct hazard_context *context, const struct hazard *hazard)

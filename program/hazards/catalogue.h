@@ -235,10 +235,12 @@ bool hazard_fault_hangs_worker(const struct model_fault *fault);
 // Whether a restart limit that satisfies lint can still be too low for this job's cluster, its
 // rates or its own faults.
 bool hazard_restart_limit_is_low(const struct hazard_context *context);
-// Whether a sink of the job, or else of its SQL script, can write rows twice, and the user has not
-// accepted that risk. A fix that turns failed runs into such runs is then the user's decision, for
-// the reason below.
+// Whether a sink of the job, or else of its SQL script, can or may write rows twice, and the user
+// accepts no more of that risk than today. A fix that turns failed runs into such runs is then the
+// user's decision.
 bool hazard_forbids_duplicates(const struct hazard_context *context);
+// Whether the files show a sink that may write rows twice, but that no run simulates.
+bool hazard_has_unknown_sink(const struct hazard_context *context);
 // Why the rows that a scenario's job leaves when it loses its JobManager may be wrong output
 // already, as in `row_doubt`; or NULL.
 const char *hazard_doubt_leftovers(const struct hazard_context *context);
@@ -304,6 +306,9 @@ bool hazard_is_suppressed(const struct hazard_context *context, const struct haz
 // That comment, or NULL.
 const struct config_allowance *hazard_find_suppression(const struct hazard_context *context,
                                                        const struct hazard *hazard);
+// The comment that limits duplicate rows to those of today, or NULL. It suppresses SINK-TWICE too,
+// and wins over one that allows it.
+const struct config_allowance *hazard_find_limit(const struct hazard_context *context);
 
 // The processes that read an option, for a change that no entry computes.
 unsigned hazard_processes_of(const char *key);

@@ -128,7 +128,7 @@ static const struct hazard *find_suppression(const struct hazard_context *contex
 }
 
 bool hazard_allowance_text(const struct hazard_context *context, const struct hazard *rule,
-                           const char *reason, char text[HAZARD_TEXT_SIZE])
+                           bool is_limit, const char *reason, char text[HAZARD_TEXT_SIZE])
 {
     const struct config_block *block = main_block(context);
     if ((block != NULL && block->style == CONFIG_STYLE_JSON) || context->today == NULL) {
@@ -136,9 +136,9 @@ bool hazard_allowance_text(const struct hazard_context *context, const struct ha
     }
     char *month = NULL;
     long year = strtol(context->today, &month, 10);
-    (void)snprintf(text, HAZARD_TEXT_SIZE, "%s recoup: allow %s until %ld%.3s-01, %s",
-                   block != NULL && block->style == CONFIG_STYLE_SQL ? "--" : "#", rule->name,
-                   year + 1, month, reason);
+    (void)snprintf(text, HAZARD_TEXT_SIZE, "%s recoup: %s %s until %ld%.3s-01, %s",
+                   block != NULL && block->style == CONFIG_STYLE_SQL ? "--" : "#",
+                   is_limit ? "limit" : "allow", rule->name, year + 1, month, reason);
     return true;
 }
 
@@ -155,7 +155,7 @@ const struct hazard *hazard_suppression_text(const struct hazard_context *contex
     char reason[HAZARD_VALUE_SIZE];
     const struct hazard *rule = find_suppression(context, finding, reason);
     return rule != NULL && main_block(context) != NULL &&
-                   hazard_allowance_text(context, rule, reason, text)
+                   hazard_allowance_text(context, rule, false, reason, text)
                ? rule
                : NULL;
 }

@@ -106,6 +106,10 @@ void hazard_print_help(const struct hazard *hazard, struct util_page *page)
             "-- recoup: allow %s until YYYY-MM-DD, the reason\n",
             hazard->name, hazard->name);
     }
+    if (hazard == hazard_of_root(MODEL_ROOT_SINK_TWICE)) {
+        util_text_add(page->text, "To accept today's duplicates but no more, write limit in place "
+                                  "of allow.\n");
+    }
 }
 
 void hazard_print_index(struct util_page *page)

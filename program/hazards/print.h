@@ -80,7 +80,7 @@ const struct hazard *hazard_suppression_text(const struct hazard_context *contex
                                              char text[HAZARD_TEXT_SIZE]);
 // Writes such a comment for any rule. Returns false if the file cannot contain comments.
 bool hazard_allowance_text(const struct hazard_context *context, const struct hazard *rule,
-                           const char *reason, char text[HAZARD_TEXT_SIZE]);
+                           bool is_limit, const char *reason, char text[HAZARD_TEXT_SIZE]);
 // The file that it belongs in.
 const char *hazard_allowance_path(const struct hazard_context *context);
 

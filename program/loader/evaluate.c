@@ -126,6 +126,9 @@ bool scenario_allows_wrong_output(const struct scenario *scenario)
 
 bool scenario_accepts_duplicates(const struct scenario *scenario)
 {
+    if (config_find_limit(scenario->flink, scenario->today) != NULL) {
+        return false;
+    }
     return scenario_allows_wrong_output(scenario) ||
            (scenario->flink != NULL &&
             config_allows(scenario->flink, model_root_cause_name(MODEL_ROOT_SINK_TWICE),

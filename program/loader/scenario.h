@@ -140,6 +140,7 @@ struct scenario {
     const char *const *not_modelled;       // Flink keys that change recovery but are not modelled
     uint32_t n_not_modelled;
     const char *unsimulated_damage; // why runs may not show wrong output, as a clause; or NULL
+    bool has_unknown_sink;          // one such reason: a retry may write its rows twice
     const char *history_doubt;      // why its history may miss failures, as a clause; or NULL
     const struct scenario_message *warnings;
     uint32_t n_warnings;

@@ -147,6 +147,7 @@ static void check_forward_edge(struct scenario_loader *loader, const struct mode
 static void check_sink(struct scenario_loader *loader, const struct scenario_connector *sink)
 {
     if (sink->commit == SCENARIO_COMMIT_UNKNOWN) {
+        loader->scenario->has_unknown_sink = true;
         add_damage(loader,
                    scenario_print(&loader->memory,
                                   "a retry of the sink %s may write rows twice, which is not "
@@ -206,6 +207,7 @@ static void check_script_sink(struct scenario_loader *loader, const struct confi
     const char *place =
         scenario_print(&loader->memory, "%s:%u", table->place.path, (unsigned)table->place.line);
     if (sink != NULL && table->has_doubtful_key && !scenario_stage_names_sink(loader, sink)) {
+        loader->scenario->has_unknown_sink = true;
         add_damage(loader,
                    scenario_print(&loader->memory,
                                   "a retry may give the rows at %s other keys and so write them "
@@ -218,6 +220,7 @@ static void check_script_sink(struct scenario_loader *loader, const struct confi
     if (sink != NULL && !is_covered) {
         check_sink(loader, sink);
     } else if (sink == NULL && !is_covered && !table->keeps_no_rows) {
+        loader->scenario->has_unknown_sink = true;
         add_damage(
             loader,
             scenario_print(&loader->memory,

@@ -23,8 +23,8 @@
 #include "util/allocate.h"
 #include "util/names.h"
 
-#define PAUSES_MAX 9u // besides 0 s and the current value
-#define AXIS_VALUES_MAX (PAUSES_MAX + 2)
+#define PAUSES_MAX 9u // besides 0 s, 1 s and the current value
+#define AXIS_VALUES_MAX (PAUSES_MAX + 3)
 #define FLUSH_INTERVAL_MAX_NS (24 * NS_PER_HOUR)
 #define BUFFER_BYTES_MAX (1 << 30) // Flink allocates the buffer as one array
 // This profile handles every byte of its snapshots, which takes about a second for so many.
@@ -183,6 +183,13 @@ static void draft_pauses(struct proposal *proposal, struct scenario_sweep_draft 
     step -= step > 1 ? 1 : 0;
     if (!rule_out(proposal, 0)) {
         add_value(&values, 0, false);
+    }
+    // A recovery repeats the commits since the last snapshot, so the shortest permitted pause can
+    // prevent most duplicates, however long the subtasks are.
+    if (hazard_can_duplicate(&proposal->job->context.job) &&
+        current_ns >= 2 * HAZARD_SAFE_PAUSE_MIN_NS &&
+        !rule_out(proposal, HAZARD_SAFE_PAUSE_MIN_NS)) {
+        add_value(&values, HAZARD_SAFE_PAUSE_MIN_NS, false);
     }
     // ZERO-PAUSE rejects a shorter value under Flink, and the row of 0 s shows what it would gain.
     while (proposal->job->scenario.config.profile == RECOUP_PROFILE_FLINK_1_20 &&

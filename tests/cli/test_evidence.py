@@ -350,8 +350,9 @@ class Schedules(Case):
         self.schedule('2026-01-01T02:00Z')
         basis = ('3 of 328 starts meet a failure, so the figures rest on 3 of 7 recorded failures. '
                  'Intervals omit the sampling error of the history.')
-        for words in ('run', 'job.yaml', '--runs', 40), ('advise', 'job.yaml', '--no-tune'):
-            self.assertIn(basis, ' '.join(self.output(*words).split('\n\n')[0].split()))
+        self.assertIn(basis, ' '.join(
+            self.output('run', 'job.yaml', '--runs', 40).split('\n\n')[0].split()))
+        self.assertIn(basis, self.recoup('advise', 'job.yaml', '--no-tune'))
         self.assertIn(basis, self.bless('--runs', 20))
         self.assertIn('intervals omit its sampling error', self.recoup('sweep', 'grid.yaml'))
         self.assertEqual(self.many()['summary']['recorded'],

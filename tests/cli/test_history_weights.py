@@ -132,7 +132,8 @@ class Answers(Case):
         self.configure({**workspace.ADVISED,
                         'execution.batch.job-recovery.snapshot.min-pause': '1 h'})
         screen = self.recoup('advise', 'job.yaml', '--db', 'job.db')
-        self.assertRegex(screen, r'0\.\d+% of the runs are hit .* A hit then costs .* per run\.')
+        self.assertRegex(screen, r'A hit by the history then costs .* per run\. .* '
+                                 r'0\.\d+% of the runs are hit')
         self.assertIn('snapshot.min-pause', screen)
         self.assertNotIn('simulated faults', screen)
         point, lost_h, share = self.sql(

@@ -116,7 +116,7 @@ class Scripts(Job):
         self.configure({'execution.runtime-mode': 'batch'}, 'other.yaml')
         comment = f'# {ALLOW}\n'
         accepting = ['all-fixes'] * 2
-        for comments, choices in ((('', comment, comment), ['no-restart-or-recovery'] + accepting),
+        for comments, choices in ((('', comment, comment), ['safe-fixes-no-recovery'] + accepting),
                                   ((comment,) * 2, accepting)):
             (self.folder / 'jobs' / 'job2.yaml').unlink(missing_ok=True)
             jobs = sorted(self.fleet(*comments)['jobs'], key=lambda job: job['job'])

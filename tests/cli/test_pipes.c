@@ -28,7 +28,7 @@ static void a_pipe_is_read_as_often_as_a_file(void **state)
     assert_ends("run /proc/self/fd/0", 0, "tiny finished ", "");
     assert_ends("run /dev/fd/0 --runs 3", 0, "0 of 3 runs", "");
     assert_ends("diff /dev/stdin '" TINY "'", 0, "equal: ", "");
-    assert_ends("advise /dev/stdin", 0, "Today, tiny ", "");
+    assert_ends("advise /dev/stdin", 0, "After one failure", "");
 }
 
 // A pipe with a name is read once: by the command, and not by what looks at kinds of files.

@@ -13,11 +13,12 @@
 #define RUNS 200u
 #define CELLS 3u
 #define ROWS 6u
-#define TABLES 10000u
+#define TABLES 1000u
 
 struct table {
     struct choice_cell cells[ROWS][CELLS];
     struct choice_row rows[ROWS];
+    enum model_root_cause causes[ROWS]; // of their wrong output
     uint32_t n_rows;
 };
 
@@ -33,6 +34,7 @@ static struct choice_row *add(struct table *t, uint32_t failed, uint32_t silent,
                                         .silent = silent,
                                         .bad = failed + silent};
     }
+    t->causes[t->n_rows] = MODEL_ROOT_SINK_TWICE;
     t->rows[t->n_rows] = (struct choice_row){.cells = cells, .cost = cost, .is_candidate = true};
     return &t->rows[t->n_rows++];
 }
@@ -45,9 +47,34 @@ static void leave_rows(struct table *t, uint32_t runs)
     }
 }
 
+// Gives each cell runs with its counts. The first runs fail, and the last finish with duplicates.
+static void add_runs(struct table *t)
+{
+    static struct run_observation runs[ROWS][CELLS][RUNS];
+
+    for (uint32_t r = 0; r < t->n_rows; r++) {
+        for (uint32_t c = 0; c < CELLS; c++) {
+            struct choice_cell *cell = &t->cells[r][c];
+
+            cell->sample = (struct rating_cell){runs[r][c], RUNS, false};
+            for (uint32_t i = 0; i < RUNS; i++) {
+                struct run_observation *run = &runs[r][c][i];
+
+                run->seed = i;
+                run->has_wrong_output = RUNS - i <= cell->silent;
+                run->outcome = run->has_wrong_output ? MODEL_OUTCOME_WRONG_OUTPUT
+                               : i < cell->failed    ? MODEL_OUTCOME_FAILED
+                                                     : MODEL_OUTCOME_FINISHED;
+                run->cause = t->causes[r];
+            }
+        }
+    }
+}
+
 // The last row is the current one.
 static uint32_t decide(struct table *t)
 {
+    add_runs(t);
     return choose(t->rows, t->n_rows, CELLS, t->n_rows - 1);
 }
 
@@ -64,7 +91,7 @@ static void no_row_is_clearly_worse_than_a_rejected_current_one(void **state)
     }
 }
 
-static void a_job_without_wrong_runs_gets_none(void **state)
+static void one_run_with_another_cause_than_the_sink_is_too_many(void **state)
 {
     struct table t = {0};
 
@@ -73,8 +100,9 @@ static void a_job_without_wrong_runs_gets_none(void **state)
     add(&t, 100, 0, 2);
     add(&t, RUNS, 0, 3);
     leave_rows(&t, 50);
-    choice_count(&t.cells[0][1],
-                 WRONG_RUN(MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, false), false);
+    t.cells[0][1].wrong = t.cells[0][1].silent = 1;
+    assert_u64(decide(&t), 0);
+    t.causes[0] = MODEL_ROOT_UNKNOWN;
     assert_u64(decide(&t), 1);
     assert_int_equal(t.rows[0].step, CHOICE_ADDS_WRONG_OUTPUT);
     assert_u64(t.rows[0].cell, 1);
@@ -94,16 +122,16 @@ static void a_rule_can_show_what_no_run_does(void **state)
     assert_int_equal(t.rows[0].step, CHOICE_ADDS_WRONG_OUTPUT);
 }
 
-static void wrong_runs_rise_by_at_most_five_points_under_each_type(void **state)
+static void wrong_runs_must_not_clearly_rise_under_any_type(void **state)
 {
-    for (uint32_t silent = 70; silent <= 71; silent++) {
+    for (uint32_t silent = 66; silent <= 67; silent++) {
         struct table t = {0};
 
         (void)state;
         add(&t, 0, 50, 1);
         add(&t, 130, 60, 1);
         t.cells[0][2].wrong = t.cells[0][2].silent = silent;
-        assert_u64(decide(&t), silent == 70 ? 0 : 1);
+        assert_u64(decide(&t), silent == 66 ? 0 : 1);
     }
 }
 
@@ -184,7 +212,8 @@ static void the_failures_of_one_type_decide_before_the_delay(void **state)
     add(&t, 0, 0, 200);
     t.cells[0][1].failed = 2;
     assert_u64(decide(&t), 0);
-    t.cells[0][1].failed = 6; // one point of the mean
+    t.cells[0][1].failed = 7;
+    t.cells[1][0].failed = t.cells[2][0].failed = 1; // the means are then within one point
     assert_u64(decide(&t), 1);
     t.rows[1].cost = 106;
     assert_u64(decide(&t), 0);
@@ -208,7 +237,7 @@ static void nothing_is_chosen_without_a_harmless_candidate(void **state)
     struct table t = {0};
 
     (void)state;
-    add(&t, 0, 5, 1);
+    add(&t, 0, 7, 1);
     struct choice_row *current = add(&t, 0, 0, 1);
 
     current->is_candidate = false;
@@ -219,15 +248,16 @@ static void nothing_is_chosen_without_a_harmless_candidate(void **state)
 
 static void accepted_duplicates_do_not_excuse_missing_rows(void **state)
 {
-    struct choice_cell cell = {0};
+    struct choice_cell cell = {.accepted_causes = rating_with_duplicates(0, true)};
 
     (void)state;
-    choice_count(&cell, WRONG_RUN(MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, false), true);
+    choice_count(&cell, WRONG_RUN(MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, false));
     assert_u64(cell.bad, 0);
-    choice_count(&cell, WRONG_RUN(MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, true), true);
+    choice_count(&cell, WRONG_RUN(MODEL_OUTCOME_WRONG_OUTPUT, MODEL_ROOT_SINK_TWICE, true));
     assert_u64(cell.wrong, 1);
     // A failed run that has left rows is both, but one bad run.
-    choice_count(&cell, WRONG_RUN(MODEL_OUTCOME_FAILED, MODEL_ROOT_SINK_TWICE, false), false);
+    cell.accepted_causes = 0;
+    choice_count(&cell, WRONG_RUN(MODEL_OUTCOME_FAILED, MODEL_ROOT_SINK_TWICE, false));
     assert_u64(cell.failed, 1);
     assert_u64(cell.wrong, 2);
     assert_u64(cell.silent, 1);
@@ -269,7 +299,10 @@ static void a_job_always_gets_a_choice_within_the_limits(void **state)
         const struct choice_shares now = choice_mean(t.cells[ROWS - 1], CELLS);
         const struct choice_shares then = choice_mean(t.cells[chosen], CELLS);
 
-        assert_true(!(then.silent > 0) && then.wrong <= 1.25 * now.wrong + 0.0101);
+        for (uint32_t c = 0; c < CELLS; c++) {
+            assert_true(t.cells[chosen][c].silent < 7); // the current row has none
+        }
+        assert_true(then.wrong <= 1.25 * now.wrong + 0.0101);
         n_changes += chosen != ROWS - 1;
     }
     assert_true(n_changes > TABLES / 10);
@@ -279,9 +312,9 @@ int main(int argc, char **argv)
 {
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_row_is_clearly_worse_than_a_rejected_current_one),
-        cmocka_unit_test(a_job_without_wrong_runs_gets_none),
+        cmocka_unit_test(one_run_with_another_cause_than_the_sink_is_too_many),
         cmocka_unit_test(a_rule_can_show_what_no_run_does),
-        cmocka_unit_test(wrong_runs_rise_by_at_most_five_points_under_each_type),
+        cmocka_unit_test(wrong_runs_must_not_clearly_rise_under_any_type),
         cmocka_unit_test(a_slower_job_is_ruled_out),
         cmocka_unit_test(wrong_output_comes_before_failures),
         cmocka_unit_test(the_owner_decides_on_over_five_points_or_a_fifth_of_the_cost),

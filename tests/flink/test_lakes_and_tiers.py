@@ -141,7 +141,7 @@ class Hudi(DraftCase):
             draft = self.hudi(options)
             draft.options = {k: v for k, v in draft.options.items() if "restart" not in k}
             text = self.screen(draft, "--no-tune", "--runs=40", name="advise")
-            self.assertEqual("Decide whether" in text, asks)
+            self.assertEqual("Your decision" in text, asks)
 
     def test_a_table_of_a_catalog_appends_unless_the_stage_says_otherwise(self):
         draft = fault(self.hudi(), "13 s", "taskmanager")
@@ -195,7 +195,7 @@ class Operator(DraftCase):
         draft.options = {k: v for k, v in draft.options.items() if "restart" not in k}
         draft.options[RESTART_FAILED] = "true"
         text = self.screen(draft, "--no-tune", "--runs=40", name="advise")
-        self.assertRegex(text, rf'let the job fail.* "?{RESTART_FAILED}"?: "?false')
+        self.assertRegex(text, rf'"?{RESTART_FAILED}"?: "?false.* let the job fail')
         self.assertIn("operator's own configuration", text)
         del draft.options[RESTART_FAILED]
         text = self.screen(draft, "--no-tune", "--runs=40", name="advise")

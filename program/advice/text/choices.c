@@ -108,14 +108,24 @@ void advice_add_months(const struct advice *advice, const struct util_style *sty
                              document);
 }
 
-static void describe_step(const struct advice_row *row, struct util_text *text)
+static void describe_step(const struct advice *advice, const struct advice_row *row,
+                          struct util_text *text)
 {
-    util_text_add(text, choice_step_reason(row->step));
-    // A rule can show wrong output that no run has.
-    const bool is_unseen =
-        row->step == CHOICE_ADDS_WRONG_OUTPUT && row->counts[row->failure].silent == 0;
+    static const char *const risks[] = {
+        [ADVICE_FIRST_DUPLICATES] = "it would let the sink repeat rows in a way that it cannot "
+                                    "today, whatever the runs show",
+        [ADVICE_UNKNOWN_SINK] = "it would retry a sink that Recoup does not know",
+        [ADVICE_DAMAGING_ERROR] = "it would bring in an error of lint that damages the output"};
+    const enum advice_risk risk = row->step == CHOICE_ADDS_WRONG_OUTPUT
+                                      ? advice_find_risk(advice, &row->plan)
+                                      : ADVICE_NO_RISK;
 
-    if (choice_rules_out(row->step) && row->step != CHOICE_SLOWS_JOB && !is_unseen) {
+    if (risk != ADVICE_NO_RISK) {
+        util_text_add(text, risks[risk]);
+        return;
+    }
+    util_text_add(text, choice_step_reason(row->step));
+    if (choice_rules_out(row->step) && row->step != CHOICE_SLOWS_JOB) {
         util_text_format(text, " %s", scenario_failure_occasion(row->failure).text);
     }
 }
@@ -159,7 +169,7 @@ static void add_reasons(const struct advice *advice, struct document *document)
 
         if (advice_lists_row(advice, id)) {
             util_text_format(&text, "%s: ", advice_row_label(id));
-            describe_step(&advice->rows[id], &text);
+            describe_step(advice, &advice->rows[id], &text);
             util_text_char(&text, '.');
         }
         document_add(document, DOCUMENT_NOTE, DOCUMENT_VERBOSE,
@@ -203,14 +213,16 @@ static void put_row(const struct advice *advice, enum advice_row_id id, struct u
     const bool is_chosen = advice_rows_agree(advice, id, advice->chosen);
     struct util_text reason = {0};
 
-    describe_step(find_judged(advice, id), &reason);
+    describe_step(advice, find_judged(advice, id), &reason);
     util_json_object(json);
     util_json_put_string(json, "row", advice_row_name(id));
     util_json_put_string(json, "verdict", advice_row_verdict(advice, id));
     util_json_put_string(json, "reason", util_text_string(&reason));
     util_json_put_bool(json, "needs_acceptance",
                        advice_offers_duplicates(advice) && id == advice->with_duplicates);
-    util_json_put_bool(json, "is_better", id > ADVICE_AS_WRITTEN && advice_offers_row(advice, id));
+    util_json_put_bool(json, "is_better",
+                       (id == ADVICE_COMPACTED || id == ADVICE_HELD_BACK) &&
+                           advice_offers_row(advice, id));
     util_json_put_rounded(json, "failed_ppm", 1e6 * figures.failed);
     util_json_put_rounded(json, "wrong_output_ppm", 1e6 * figures.wrong);
     util_json_put_rounded(json, "lost_work_ns", figures.lost_ns);

@@ -2,10 +2,13 @@
 //
 // The verdict that `bless` and `check` will give the advised options, and the lines that they lack
 // to pass.
+#include <math.h>
+
 #include "advice/text/text.h"
 #include "advice/text/words.h"
 #include "advice/verdict.h"
 #include "hazards/print.h"
+#include "loader/baseline.h"
 #include "util/shown.h"
 
 static bool misses_outcome(const struct advice *advice, enum model_outcome outcome)
@@ -32,6 +35,63 @@ const char *advice_missing_outcomes(const struct advice *advice)
                 [misses_outcome(advice, MODEL_OUTCOME_HUNG)][needs_wrong_output(advice)];
 }
 
+// `check` tolerates more I/O than a baseline has if less work is lost, and any if fewer runs fail.
+static bool exceeds_tolerance(const struct advice *advice, const struct advice_row *baseline)
+{
+    static const struct {
+        enum rating_measure rated;
+        enum scenario_measure checked;
+    } measures[] = {{RATING_BYTES, SCENARIO_MEASURE_BYTES},
+                    {RATING_REQUESTS, SCENARIO_MEASURE_REQUESTS}};
+    const struct advice_row *chosen = &advice->rows[advice->chosen];
+    const struct rating usual = advice_rate(advice, baseline, chosen, SCENARIO_FAILURE_NONE);
+    bool saves_work = false;
+    bool exceeds = false;
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct rating rating = advice_rate(advice, baseline, chosen, type);
+
+        if (rating.of[RATING_FAILED].state == CLAIM_BETTER ||
+            rating.of[RATING_WRONG].state == CLAIM_BETTER) {
+            return false;
+        }
+        saves_work |= rating.of[RATING_LOST_WORK].state == CLAIM_BETTER;
+    }
+    for (size_t i = 0; i < sizeof(measures) / sizeof(measures[0]); i++) {
+        const struct rating_change *io = &usual.of[measures[i].rated];
+        const int64_t tolerance_nano = scenario_tolerance_default_nano(
+            saves_work ? SCENARIO_TOLERANCE_TRADE : measures[i].checked);
+
+        exceeds |= io->before > 0 && io->after > io->before * (1 + (double)tolerance_nano / 1e9);
+    }
+    return exceeds;
+}
+
+// A baseline may be of the job as written, or of any step.
+static void describe_added_io(const struct advice *advice, struct util_text *text)
+{
+    for (uint32_t i = 0; i < advice->n_steps; i++) {
+        const struct advice_row *baseline =
+            i > 0 ? &advice->steps[i - 1].row : &advice->rows[ADVICE_AS_WRITTEN];
+        const struct rating usual =
+            advice_rate(advice, baseline, &advice->rows[advice->chosen], SCENARIO_FAILURE_NONE);
+
+        if (exceeds_tolerance(advice, baseline)) {
+            const struct rating_change *bytes = &usual.of[RATING_BYTES];
+            const struct rating_change *requests = &usual.of[RATING_REQUESTS];
+            const double of_bytes = bytes->after / fmax(1, bytes->before);
+            const double of_requests = requests->after / fmax(1, requests->before);
+
+            util_text_format(text,
+                             " The event log needs %.1f times the %s, so check fails against an "
+                             "earlier baseline until you bless again.",
+                             fmax(of_bytes, of_requests),
+                             of_bytes >= of_requests ? "bytes" : "requests");
+            return;
+        }
+    }
+}
+
 static void add_verdict(const struct advice *advice, struct document *document)
 {
     const struct advise_input *input = &advice->job.input;
@@ -41,10 +101,10 @@ static void add_verdict(const struct advice *advice, struct document *document)
     struct util_text text = {0};
 
     util_text_format(&text, "With %s, recoup bless and check %s",
-                     advice_asks_to_decide(advice)  ? "choice 2"
-                     : advice->plan.n_findings == 0 ? "the current options"
-                     : advice->n_steps > 1          ? "all these options"
-                                                    : "these options",
+                     advice->plan.n_findings == 0    ? "the current options"
+                     : advice_asks_to_decide(advice) ? "the options above"
+                     : advice->n_steps > 1           ? "all these options"
+                                                     : "these options",
                      verdict == UTIL_PASS   ? "pass"
                      : verdict == UTIL_FAIL ? "fail"
                                             : "cannot tell");
@@ -57,6 +117,7 @@ static void add_verdict(const struct advice *advice, struct document *document)
         }
     }
     util_text_char(&text, '.');
+    describe_added_io(advice, &text);
     if (input->overrides != NULL && input->overrides->n_sets + input->overrides->n_faults > 0) {
         util_text_add(&text, " That holds only once you write the values of this command line, "
                              "such as --set, into the scenario.");
@@ -111,7 +172,7 @@ void advice_add_ci(const struct advice *advice, struct document *document)
     if (advice->is_judged) {
         add_verdict(advice, document);
     }
-    if (advice_has_runs(advice) && advice_asks_to_decide(advice)) {
+    if (advice_has_runs(advice)) {
         add_comments(advice, document);
     }
     add_expectation(advice, document);

@@ -97,11 +97,11 @@ void advice_gains_json(const struct advice *advice, struct util_json *json)
 // Returns the share of a cost that an alternative clearly saves, or 0.
 static double saving_of(const struct advice_alternative *alternative, enum run_cost cost)
 {
-    const struct stats_difference *change = &alternative->change.costs[cost];
+    const struct rating_change *change =
+        &alternative->rating.of[cost == RUN_COST_LOST_WORK ? RATING_LOST_WORK : RATING_DELAY];
 
-    return change->clear && change->mean < 0 && change->baseline_mean > 0
-               ? -change->mean / change->baseline_mean
-               : 0;
+    return change->state == CLAIM_BETTER && change->before > 0 ? 1 - change->after / change->before
+                                                               : 0;
 }
 
 static enum run_cost cost_of(const struct advice_alternative *alternative)
@@ -202,8 +202,8 @@ static void describe_alternative(const struct advice_alternative *alternative,
         util_text_add(text, " and none produced wrong output");
     }
     for (size_t i = 0; i < sizeof(costs) / sizeof(costs[0]); i++) {
-        const struct claim claim = claim_of_cost(&alternative->change.costs[costs[i]]);
-        if (claim_is_clear(&claim)) {
+        if (rating_is_clear(&alternative->rating,
+                            costs[i] == RUN_COST_LOST_WORK ? RATING_LOST_WORK : RATING_DELAY)) {
             util_text_format(text, ", %s %s instead of %s", run_cost_label(costs[i]),
                              run_mean(style, costs[i], &after->costs[costs[i]]).text,
                              run_mean(style, costs[i], &before->costs[costs[i]]).text);
@@ -226,7 +226,6 @@ static void describe_month(const struct advice *advice, struct util_text *text)
 
 static void add_method(const struct advice *advice, struct document *document)
 {
-    const struct advice_effect *crash = &advice->effects[SCENARIO_FAILURE_KILLED];
     const struct model_config *config = &advice->job.scenario.config;
     struct util_text text = {0};
     bool replaces_faults = false;
@@ -244,12 +243,6 @@ static void add_method(const struct advice *advice, struct document *document)
                      scenario_node_workers(config) > 1    ? "and the TaskManagers of its node"
                      : scenario_node_workers(config) == 1 ? "and one TaskManager"
                                                           : "but no TaskManager");
-    for (uint32_t i = 0; crash->current.outcomes.counts[MODEL_OUTCOME_FAILED] > 0 &&
-                         i < advice->proposal.findings.n_findings;
-         i++) {
-        hazard_print_estimate(&advice->job.scenario, advice->proposal.findings.findings[i].hazard,
-                              &text);
-    }
     if (advice->job.input.failure.pause_ns == 0) {
         util_text_add(&text, " Timeouts are shortened only with --longest-pause.");
     }

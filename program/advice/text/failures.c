@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The tables with a line for each failure type, and the notes on them: what gets worse, and how
-// large the damage to the output is.
+// The tables with a line for each failure type, and the notes on them: what gets worse.
 #include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
@@ -9,66 +8,40 @@
 
 #include "advice/text/text.h"
 #include "advice/text/words.h"
-#include "config/connectors.h"
 #include "hazards/check.h"
-#include "util/shown.h"
 
 #define TAB DOCUMENT_CELL
 #define WORSE_MARK "!"
-#define NOTABLE_NS (10 * NS_PER_S)
+#define TITLE_COLUMNS_MAX 36u // beside three columns of figures
 
 // --- what gets worse -----------------------------------------------------------------------------
 
-static bool costs_more(const struct advice *advice, enum scenario_failure_type type,
-                       enum run_cost cost)
-{
-    const enum advice_row_id shown = advice_shown_row(advice);
-    const struct stats_comparison change =
-        shown == advice->chosen ? advice->effects[type].change
-                                : advise_compare_job(advice->rows[ADVICE_AS_WRITTEN].cells.of[type],
-                                                     advice->rows[shown].cells.of[type], 0);
-    // A faster job can have a longer delay and more lost work, and still end sooner.
-    const bool ends_sooner = advice->compares_durations && advice_has_tuning(advice) &&
-                             change.costs[RUN_COST_MAKESPAN].mean < 0;
-
-    return !ends_sooner && change.costs[cost].clear &&
-           change.costs[cost].mean >= NOTABLE_NS * (1 - change.spared_share);
-}
-
+// A faster job can have a longer delay, and still end sooner.
 bool advice_adds_delay(const struct advice *advice, enum scenario_failure_type type)
 {
-    return advice_has_type(advice, type) && costs_more(advice, type, RUN_COST_EFFECTIVE_DELAY);
+    const bool compares_durations = advice->compares_durations && advice_has_tuning(advice);
+    const struct rating *rating = &advice->effects[type].rating;
+
+    return advice_has_type(advice, type) &&
+           rating->of[compares_durations ? RATING_DURATION : RATING_DELAY].state == CLAIM_WORSE;
 }
 
 bool advice_gets_worse(const struct advice *advice, enum scenario_failure_type type)
 {
-    const struct choice_cell *a = &advice->rows[ADVICE_AS_WRITTEN].counts[type];
-    const struct choice_cell *b = &advice->rows[advice_shown_row(advice)].counts[type];
-
-    if (!advice_has_type(advice, type)) {
-        return false;
-    }
-    if (choice_rises_clearly(a, a->failed, b, b->failed) ||
-        (!advice_accepts_duplicates(advice) && choice_rises_clearly(a, a->silent, b, b->silent))) {
-        return true;
-    }
-    // A job that fails early costs less than one that goes on, but has no result.
-    return !choice_rises_clearly(b, b->failed, a, a->failed) &&
-           (advice_adds_delay(advice, type) || costs_more(advice, type, RUN_COST_LOST_WORK));
+    return advice_has_type(advice, type) && advice->effects[type].rating.overall == CLAIM_WORSE;
 }
 
 static void add_worse(const struct advice *advice, struct document *document)
 {
     struct util_text text = {0};
 
-    if (advice_asks_to_decide(advice)) {
-        return;
-    }
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        if (text.size == 0 && advice_gets_worse(advice, type)) {
-            util_text_add(&text, "Clearly worse.");
+        if (advice_gets_worse(advice, type)) {
+            util_text_add(&text, text.size == 0 ? "Clearly worse: " : "; ");
+            advice_describe_harm(advice, type, &text);
         }
     }
+    util_text_add(&text, text.size > 0 ? "." : "");
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, WORSE_MARK, &text);
     if (advice_adds_delay(advice, SCENARIO_FAILURE_WORKER_NODE_LOST)) {
         util_text_add(&text, "To wait less for a lost node: recoup help SILENT-HOST");
@@ -80,23 +53,16 @@ static void add_worse(const struct advice *advice, struct document *document)
 
 // --- the tables ----------------------------------------------------------------------------------
 
-enum column { FAILED, SILENT, LEFT_ROWS, LOST, DELAY, COLUMNS };
+enum column { FAILED, SILENT, LOST, DELAY, COLUMNS };
 
 // A line of the table. Those of the failure types come first.
 #define EACH_RUN SCENARIO_FAILURE_COUNT
 
-// Returns the number of the rows whose figures a cell has.
-static uint32_t list_shown_rows(const struct advice *advice, enum advice_row_id ids[3])
-{
-    uint32_t n = 0;
-
-    ids[n++] = ADVICE_AS_WRITTEN;
-    if (advice_asks_to_decide(advice)) {
-        ids[n++] = advice->with_duplicates;
-    }
-    ids[n++] = advice->chosen;
-    return n;
-}
+struct table { // a cell has the figures of two rows, or one figure if they are equal
+    enum advice_row_id before, after;
+    bool has_column[COLUMNS];
+    bool is_decision; // it has only the lines that differ
+};
 
 // Runs without wrong output say nothing if the model lacks the sink.
 static struct advice_words word_wrong(const struct advice *advice, double share)
@@ -110,7 +76,7 @@ static struct advice_words word_wrong(const struct advice *advice, double share)
 static bool has_wrong_runs(const struct advice *advice)
 {
     return advice_find_types(advice, ADVICE_AS_WRITTEN, ADVICE_WRONG, 0) != 0 ||
-           advice_find_types(advice, advice_shown_row(advice), ADVICE_WRONG, 0) != 0;
+           advice_find_types(advice, advice->chosen, ADVICE_WRONG, 0) != 0;
 }
 
 static bool shows_wrong_output(const struct advice *advice)
@@ -157,8 +123,11 @@ static struct advice_words word_type(const struct advice *advice, enum advice_ro
     if (column == FAILED) {
         return advice_percent(advice_share(advice, id, type, ADVICE_FAILED));
     }
-    return word_wrong(advice, advice_share(advice, id, type,
-                                           column == SILENT ? ADVICE_SILENT : ADVICE_LEFT_ROWS));
+    const struct advice_words wrong =
+        word_wrong(advice, advice_share(advice, id, type, ADVICE_SILENT));
+
+    // No run finishes, with whatever rows.
+    return row->counts[type].failed == row->counts[type].runs ? advice_percent(0) : wrong;
 }
 
 // A month does not tell the rows that a failed run leaves from other wrong output.
@@ -179,7 +148,7 @@ static struct advice_words word_each_run(const struct advice *advice, enum advic
     if (column == FAILED) {
         return advice_percent(month->totals[ADVISE_TOTAL_UNFINISHED] / month->runs);
     }
-    if (column == LEFT_ROWS || (wrong > 0 && month->totals[ADVISE_TOTAL_UNFINISHED] > 0)) {
+    if (wrong > 0 && month->totals[ADVISE_TOTAL_UNFINISHED] > 0) {
         return (struct advice_words){"-"};
     }
     return wrong > 0 || !hazard_can_duplicate(&advice->job.context.job)
@@ -187,100 +156,114 @@ static struct advice_words word_each_run(const struct advice *advice, enum advic
                : (struct advice_words){"rare"};
 }
 
-static void add_cell(const struct advice *advice, uint32_t line, enum column column,
+// Returns whether the two figures differ.
+static bool add_cell(const struct advice *advice, const struct table *table, uint32_t line,
+                     enum column column, struct util_text *text)
+{
+    const struct advice_words before = line == EACH_RUN
+                                           ? word_each_run(advice, table->before, column)
+                                           : word_type(advice, table->before, line, column);
+    const struct advice_words after = line == EACH_RUN
+                                          ? word_each_run(advice, table->after, column)
+                                          : word_type(advice, table->after, line, column);
+    const bool differs = strcmp(before.text, after.text) != 0;
+
+    util_text_format(text, TAB "%s%s%s", before.text, differs ? " -> " : "",
+                     differs ? after.text : "");
+    return differs;
+}
+
+static bool shows_line(const struct advice *advice, const struct table *table, uint32_t line)
+{
+    const struct advice_row *before = &advice->rows[table->before];
+    const struct advice_row *after = &advice->rows[table->after];
+
+    if (line == EACH_RUN) {
+        return before->month.runs > 0 && after->month.runs > 0;
+    }
+    return advice_has_type(advice, line) || before->counts[line].bad + after->counts[line].bad > 0;
+}
+
+static void add_line(const struct advice *advice, const struct table *table, uint32_t line,
                      struct util_text *text)
 {
-    enum advice_row_id ids[3];
-    struct advice_words words[3];
-    const uint32_t n = list_shown_rows(advice, ids);
+    const bool is_worse =
+        line != EACH_RUN && !table->is_decision && advice_gets_worse(advice, line);
+    const size_t start = text->size;
     bool differs = false;
 
-    for (uint32_t i = 0; i < n; i++) {
-        words[i] = line == EACH_RUN ? word_each_run(advice, ids[i], column)
-                                    : word_type(advice, ids[i], line, column);
-        differs |= strcmp(words[i].text, words[0].text) != 0;
+    util_text_format(text, "\n%s%s",
+                     line == EACH_RUN          ? "Per run of the job"
+                     : shows_hit(advice, line) ? "Hit by the history"
+                                               : scenario_failure_row_label(line),
+                     is_worse ? " " WORSE_MARK : "");
+    for (enum column column = 0; column < COLUMNS; column++) {
+        if (table->has_column[column]) {
+            differs |= add_cell(advice, table, line, column, text);
+        }
     }
-    util_text_format(text, TAB "%s", words[0].text);
-    for (uint32_t i = 1; differs && i < n; i++) {
-        util_text_format(text, n == 2 ? " -> %s" : " / %s", words[i].text);
-    }
+    text->size = differs || !table->is_decision ? text->size : start;
 }
 
-static bool shows_line(const struct advice *advice, uint32_t line)
-{
-    enum advice_row_id ids[3];
-    bool has_months = true;
-    bool has_bad_runs = false;
-
-    for (uint32_t i = 0, n = list_shown_rows(advice, ids); i < n; i++) {
-        has_months &= advice->rows[ids[i]].month.runs > 0;
-        has_bad_runs |= line != EACH_RUN && advice->rows[ids[i]].counts[line].bad > 0;
-    }
-    return line == EACH_RUN ? has_months : advice_has_type(advice, line) || has_bad_runs;
-}
-
-// `columns` ends with COLUMNS.
-static void add_table(const struct advice *advice, const enum column *columns,
+static void add_table(const struct advice *advice, const struct table *table, const char *title,
                       struct document *document)
 {
-    static const char *const headings[COLUMNS] = {"Failed", "Finished wrong", "Failed, rows left",
-                                                  "Lost ", "Delay "};
+    const char *const headings[COLUMNS][2] = {{"Failed", ""},
+                                              {advice_head_output(advice), ""},
+                                              {"Lost ", advice_work_unit(advice).name},
+                                              {"Delay ", advice_delay_unit(advice).name}};
     struct util_text text = {0};
     char alignment[COLUMNS + 2] = "l";
 
-    util_text_add(&text, "After one failure");
-    for (size_t i = 0; columns[i] != COLUMNS; i++) {
-        alignment[i + 1] = 'r';
-        util_text_format(&text, TAB "%s%s", headings[columns[i]],
-                         columns[i] == LOST    ? advice_work_unit(advice).name
-                         : columns[i] == DELAY ? advice_delay_unit(advice).name
-                                               : "");
+    util_text_add(&text, title);
+    for (enum column column = 0; column < COLUMNS; column++) {
+        if (table->has_column[column]) {
+            alignment[strlen(alignment)] = 'r';
+            util_text_format(&text, TAB "%s%s", headings[column][0], headings[column][1]);
+        }
     }
     for (uint32_t line = 0; line <= EACH_RUN; line++) {
-        if (!shows_line(advice, line)) {
-            continue;
-        }
-        const bool is_worse =
-            line != EACH_RUN && !advice_asks_to_decide(advice) && advice_gets_worse(advice, line);
-
-        util_text_format(&text, "\n%s%s",
-                         line == EACH_RUN          ? "Per run of the job"
-                         : shows_hit(advice, line) ? "Hit by the history"
-                                                   : scenario_failure_row_label(line),
-                         is_worse ? " " WORSE_MARK : "");
-        for (size_t i = 0; columns[i] != COLUMNS; i++) {
-            add_cell(advice, line, columns[i], &text);
+        if (shows_line(advice, table, line)) {
+            add_line(advice, table, line, &text);
         }
     }
     util_text_char(&text, '\n');
     document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, alignment, &text);
 }
 
-// Five columns do not fit a terminal.
-static void add_tables(const struct advice *advice, struct document *document)
+static struct table describe_main_table(const struct advice *advice)
 {
-    if (advice_asks_to_decide(advice)) {
-        document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST,
-                        "Figures that differ are for today / choice 1 / choice 2.");
-    }
-    if (shows_wrong_output(advice)) {
-        add_table(advice, (enum column[]){FAILED, SILENT, LEFT_ROWS, COLUMNS}, document);
-        add_table(advice, (enum column[]){LOST, DELAY, COLUMNS}, document);
-    } else {
-        add_table(advice, (enum column[]){FAILED, LOST, DELAY, COLUMNS}, document);
-    }
+    return (struct table){
+        ADVICE_AS_WRITTEN, advice->chosen, {true, shows_wrong_output(advice), true, true}, false};
+}
+
+void advice_add_decision_table(const struct advice *advice, struct document *document)
+{
+    const struct table table = {advice->chosen,
+                                advice->with_duplicates,
+                                {true, true, !advice_trades_failures(advice), false},
+                                true};
+    struct util_text title = {0};
+
+    util_text_add(&title, "With ");
+    advice_name_further_fixes(advice, &title);
+    add_table(advice, &table,
+              title.size <= TITLE_COLUMNS_MAX ? util_text_string(&title) : "With these fixes",
+              document);
+    util_text_release(&title);
 }
 
 // Runs without wrong output do not rule it out if the sink has an unsafe window. The bound of the
 // smallest such sample holds for each 0% of the column.
 static void add_bound(const struct advice *advice, struct document *document)
 {
-    const enum advice_row_id ids[] = {ADVICE_AS_WRITTEN, advice_shown_row(advice)};
+    const struct table table = describe_main_table(advice);
+    const enum advice_row_id ids[] = {table.before, table.after};
     struct util_text text = {0};
     double bound = 0;
 
     for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        for (size_t i = 0; shows_line(advice, type) && i < 2; i++) {
+        for (size_t i = 0; shows_line(advice, &table, type) && i < 2; i++) {
             const struct choice_cell *cell = &advice->rows[ids[i]].counts[type];
 
             if (cell->silent == 0 && cell->runs > cell->failed) {
@@ -290,106 +273,10 @@ static void add_bound(const struct advice *advice, struct document *document)
     }
     if (bound > 0 && hazard_can_duplicate(&advice->job.context.job) &&
         advice->job.scenario.unsimulated_damage == NULL && !advice_is_wrong_anyway(advice)) {
-        util_text_format(&text,
-                         "\"Finished wrong\" may be up to %s where it shows 0%% (95%% confidence).",
-                         advice_percent(bound).text);
+        util_text_format(&text, "\"%s\" may be up to %s where it shows 0%% (95%% confidence).",
+                         advice_head_output(advice), advice_percent(bound).text);
     }
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Margin", &text);
-}
-
-// --- the damage ----------------------------------------------------------------------------------
-
-static void describe_size(const struct advice_damage *damage, enum advice_damage_kind kind,
-                          struct util_text *text)
-{
-    static const char *const leads[ADVICE_DAMAGE_KINDS] = {
-        "a wrong run repeats", "a failed job leaves", "a run with missing rows lacks"};
-    const struct advice_damage_size *size = &damage->of[kind];
-    const bool is_first = text->size == 0;
-
-    util_text_format(text, is_first ? "On average, %s the rows of " : ", and %s those of ",
-                     leads[kind]);
-    if (damage->writers > 0 && kind != ADVICE_DAMAGE_MISSING) {
-        util_text_format(text, "%s of %s", advice_percent(size->mean / damage->writers).text,
-                         is_first ? "the sink's subtasks" : "them");
-    } else {
-        util_text_format(text, "%.0f %s", size->mean,
-                         kind == ADVICE_DAMAGE_MISSING ? "splits or subtasks" : "subtasks");
-    }
-    util_text_add(text, kind == ADVICE_DAMAGE_LEFT ? " for its rerun to repeat" : "");
-}
-
-// Each kind has its size in the row that shows it more often.
-static void add_damage(const struct advice *advice, struct document *document)
-{
-    const struct advice_damage *shown = &advice->rows[advice_shown_row(advice)].damage;
-    const struct advice_damage *written = &advice->rows[ADVICE_AS_WRITTEN].damage;
-    const char *unsimulated = advice->job.scenario.unsimulated_damage;
-    struct util_text text = {0};
-
-    for (enum advice_damage_kind kind = 0; kind < ADVICE_DAMAGE_KINDS; kind++) {
-        const struct advice_damage *damage =
-            shown->of[kind].runs >= written->of[kind].runs ? shown : written;
-
-        if (damage->of[kind].runs > 0) {
-            describe_size(damage, kind, &text);
-        }
-    }
-    util_text_add(&text, text.size > 0 ? "." : "");
-    if (unsimulated != NULL) {
-        util_text_begin_sentence(&text);
-        util_text_add(&text, "The figures may be too low: ");
-        util_shown(&text, unsimulated);
-        util_text_char(&text, '.');
-    } else if (!has_wrong_runs(advice) && hazard_can_duplicate(&advice->job.context.job)) {
-        util_text_add(&text, "No run had wrong output, but a failure at the wrong moment can "
-                             "make this sink repeat rows (SINK-TWICE).");
-    }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Damage", &text);
-}
-
-// The rule's own remedy for these sinks takes three lines.
-static void describe_direct_remedy(const struct hazard_context *context, struct util_text *text)
-{
-    for (uint32_t i = 0; i < scenario_connectors_count(); i++) {
-        const struct scenario_connector *connector = scenario_connectors_at(i);
-
-        if (connector->upsert != NULL && hazard_has_sink(context, connector->name)) {
-            util_text_format(text, "Write by a stable primary key, and then state `sink: %s`.",
-                             connector->upsert);
-            return;
-        }
-    }
-    util_text_add(text, "Give a table a primary key, or let a stream's readers drop duplicates.");
-}
-
-static bool compacts_in_vain(const struct advice *advice)
-{
-    const struct advice_row *compacted = &advice->rows[ADVICE_COMPACTED];
-    const struct advice_row *fixed = &advice->rows[advice->with_duplicates];
-
-    return compacted->is_measured && choice_mean(compacted->counts, SCENARIO_FAILURE_COUNT).wrong >=
-                                         choice_mean(fixed->counts, SCENARIO_FAILURE_COUNT).wrong;
-}
-
-// The command of the row with compaction follows later, and says the same.
-static void add_remedy(const struct advice *advice, struct document *document)
-{
-    const struct hazard_context context = advice_context_with_plan(advice);
-    struct hazard_finding finding;
-    struct util_text text = {0};
-
-    if (!advice->prefers_compaction && !advice_accepts_duplicates(advice) &&
-        !advice_is_wrong_anyway(advice) && !compacts_in_vain(advice) &&
-        advice_find_types(advice, advice_shown_row(advice), ADVICE_WRONG, 0) != 0 &&
-        hazard_test(&context, hazard_find("SINK-TWICE"), &finding) && finding.remedy != NULL) {
-        if (hazard_job_has(&context.job, JOB_DIRECT_WRITER)) {
-            describe_direct_remedy(&context, &text);
-        } else {
-            util_text_add(&text, finding.remedy);
-        }
-    }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Remedy", &text);
 }
 
 // ZooKeeper's client gives up after two thirds of a session, and its last ping can be a third ago.
@@ -425,27 +312,13 @@ static void add_pause(const struct advice *advice, struct document *document)
 void advice_add_failures(const struct advice *advice, struct document *document)
 {
     if (advice_has_runs(advice)) {
-        add_tables(advice, document);
-        add_bound(advice, document);
+        const struct table table = describe_main_table(advice);
+
+        add_table(advice, &table, "After one failure", document);
         add_worse(advice, document);
-        add_damage(advice, document);
-        add_remedy(advice, document);
+        advice_add_remains(advice, document);
+        advice_add_damage(advice, document);
+        add_bound(advice, document);
         add_pause(advice, document);
     }
-}
-
-void advice_damage_json(const struct advice_damage *damage, struct util_json *json)
-{
-    static const char *const names[ADVICE_DAMAGE_KINDS] = {"repeated", "left", "missing"};
-
-    util_json_put_object(json, "damage");
-    util_json_put_optional(json, "writers", damage->writers > 0, damage->writers);
-    for (enum advice_damage_kind kind = 0; kind < ADVICE_DAMAGE_KINDS; kind++) {
-        util_json_put_object(json, names[kind]);
-        util_json_put_u64(json, "runs", damage->of[kind].runs);
-        util_json_put_rounded(json, "mean_milli", 1000 * damage->of[kind].mean);
-        util_json_put_u64(json, "max", damage->of[kind].largest);
-        util_json_end_object(json);
-    }
-    util_json_end_object(json);
 }

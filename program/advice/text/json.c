@@ -40,14 +40,14 @@ static void put_summary(struct util_json *json, const char *key, const struct ru
     util_json_end_object(json);
 }
 
-static void put_saving(struct util_json *json, const struct stats_comparison *change)
+static void put_saving(struct util_json *json, const struct stats_comparison *change,
+                       const struct rating *rating)
 {
     const struct stats_difference *delay = &change->costs[RUN_COST_EFFECTIVE_DELAY];
     put_or_zero(json, "saved_mean_ns", -delay->mean);
     put_or_zero(json, "saved_low_ns", -delay->interval.high);
     put_or_zero(json, "saved_high_ns", -delay->interval.low);
-    util_json_put_bool(json, "clearly_better",
-                       choice_prefer(change, RUN_COST_EFFECTIVE_DELAY) == STATS_CLEARLY_BETTER);
+    util_json_put_bool(json, "clearly_better", rating->overall == CLAIM_BETTER);
 }
 
 static void put_effect(struct util_json *json, const struct advice *advice,
@@ -58,10 +58,8 @@ static void put_effect(struct util_json *json, const struct advice *advice,
     util_json_put_string(json, "death", scenario_failure_info(type)->name);
     put_summary(json, "today", &effect->current);
     put_summary(json, "with_lines", &effect->recommended);
-    put_saving(json, &effect->change);
-    util_json_put_bool(json, "clearly_worse",
-                       choice_prefer(&effect->change, RUN_COST_EFFECTIVE_DELAY) ==
-                           STATS_CLEARLY_WORSE);
+    put_saving(json, &effect->change, &effect->rating);
+    util_json_put_bool(json, "clearly_worse", effect->rating.overall == CLAIM_WORSE);
     if (type == SCENARIO_FAILURE_SCENARIO && advice->faults.n > 0) {
         run_fault_counts_json(&advice->faults, json);
     }
@@ -160,7 +158,7 @@ static void put_alternatives(struct util_json *json, const struct advice *advice
         util_json_put_string(json, "cost", alternative->fix.cost);
         util_json_put_string(json, "death", scenario_failure_info(alternative->failure)->name);
         put_summary(json, "result", &alternative->summary);
-        put_saving(json, &alternative->change);
+        put_saving(json, &alternative->change, &alternative->rating);
         util_json_end_object(json);
     }
     util_json_end_array(json);

@@ -4,7 +4,7 @@
 #ifndef RECOUP_ADVICE_TEXT_MONTH_H
 #define RECOUP_ADVICE_TEXT_MONTH_H
 
-#include "fixes/cells/monthly.h"
+#include "advice/monthly.h"
 #include "util/document.h"
 #include "util/estimate.h"
 #include "util/json.h"

@@ -42,8 +42,9 @@ static const char *title_of(const struct advice *advice, const struct advice_ste
 static void describe_share(const struct advice_gain *gain, const char *verb, struct util_text *text)
 {
     util_text_begin_sentence(text);
-    util_text_format(text, "%s of the runs %s %s, instead of %s.", advice_percent(gain->with).text,
-                     verb, scenario_failure_occasion(gain->failure).text,
+    util_text_format(text, "%s of the runs %s %s, instead of %s.",
+                     gain->with > 0 ? advice_percent(gain->with).text : "None", verb,
+                     scenario_failure_occasion(gain->failure).text,
                      advice_percent(gain->without).text);
 }
 
@@ -65,10 +66,26 @@ static void describe_setback(const struct advice *advice, const struct advice_st
     if (step + 1 == advice->steps + advice->n_steps) {
         return;
     }
-    if (setback->measure == ADVICE_GAIN_LOST_WORK) {
+    if (setback->measure == ADVICE_GAIN_FAILED) {
+        describe_share(setback, "fail", text);
+    } else if (setback->measure == ADVICE_GAIN_LOST_WORK) {
         describe_cost(setback, "If you stop here, the job loses", advice_work_unit(advice), text);
     } else if (setback->measure == ADVICE_GAIN_DELAY) {
         describe_cost(setback, "If you stop here, the delay is", advice_delay_unit(advice), text);
+    }
+}
+
+static void describe_added_output(const struct advice *advice, const struct advice_step *step,
+                                  struct util_text *text)
+{
+    const struct advice_gain *added = &step->added_output;
+
+    if (added->measure == ADVICE_GAIN_WRONG_OUTPUT) {
+        util_text_begin_sentence(text);
+        util_text_format(text, "It adds %s: %s of the runs %s, instead of %s.",
+                         advice_name_output(advice), advice_percent(added->with).text,
+                         scenario_failure_occasion(added->failure).text,
+                         advice_percent(added->without).text);
     }
 }
 
@@ -100,6 +117,7 @@ static void describe_gains(const struct advice *advice, const struct advice_step
         util_text_format(text, "A run logs %s", util_size(size, (uint64_t)step->bytes_with));
         util_text_format(text, " instead of %s.", util_size(size, (uint64_t)step->bytes_without));
     }
+    describe_added_output(advice, step, text);
     describe_setback(advice, step, text);
 }
 

@@ -68,6 +68,56 @@ static bool is_settled(const struct advice *advice, const struct hazard_finding 
            advice->job.scenario.config.has_fixed_parallelism;
 }
 
+// The decision has the figures of such a fix, and the comments that decline it name its rule.
+static bool is_part_of_decision(const struct advice *advice, const struct hazard *rule)
+{
+    struct util_text comments = {0};
+
+    advice_describe_comments(advice, &comments);
+    const bool is_named = strstr(util_text_string(&comments), rule->name) != NULL;
+
+    util_text_release(&comments);
+    return is_named && advice_asks_to_decide(advice) &&
+           hazard_report_find(&advice->rows[advice->with_duplicates].plan, rule) != NULL;
+}
+
+// A fix that is left out matters if its rule can fail the job or harm its output.
+static bool is_warning(const struct advice *advice, const struct hazard_finding *risk)
+{
+    const struct hazard *rule = risk->hazard;
+    enum scenario_failure_type failure;
+    const enum choice_step omission = advice_find_omission(advice, rule, &failure);
+
+    return risk->severity != HAZARD_NOTE && !is_measured(advice, rule) &&
+           (omission == CHOICE_NOT_COMPARED || omission == CHOICE_SLOWS_JOB ||
+            (rule->impact <= HAZARD_FAILED_JOB && !is_part_of_decision(advice, rule)));
+}
+
+// No fix removes it, so every job with job recovery has it.
+static bool is_common(const struct hazard_finding *risk)
+{
+    const struct hazard *rule = risk->hazard;
+
+    return risk->severity == HAZARD_NOTE && rule->residual != NULL &&
+           rule->impact <= HAZARD_FAILED_JOB && strcmp(risk->message, rule->residual) == 0;
+}
+
+static void add_common_risks(const struct advice *advice, struct document *document)
+{
+    struct util_text text = {0};
+
+    for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
+        const struct hazard_finding *risk = &advice->risks.findings[i];
+
+        if (is_common(risk)) {
+            util_text_begin_sentence(&text);
+            util_text_format(&text, "%.*s (%s).", (int)strlen(risk->message) - 1, risk->message,
+                             risk->hazard->name);
+        }
+    }
+    add_note(document, DOCUMENT_SHORTEST, "Risk", &text);
+}
+
 // Whatever can fail the job or harm its output, and has no figure above, needs no --verbose.
 static void add_risks(const struct advice *advice, struct document *document)
 {
@@ -84,33 +134,33 @@ static void add_risks(const struct advice *advice, struct document *document)
                                    !risk->doubts_remedy && has_verdict;
         const bool is_check =
             is_note && !is_in_verdict && (rule->is_silent || hazard_finding_is_always_shown(risk));
-        enum scenario_failure_type failure;
-        const enum choice_step omission = advice_find_omission(advice, rule, &failure);
-        const bool is_warning = !is_note && !is_measured(advice, rule) &&
-                                (omission == CHOICE_NOT_COMPARED || omission == CHOICE_SLOWS_JOB);
 
         if (risk->exemption != NULL && !is_in_verdict) {
             describe_exemption(advice, risk, &text);
             add_note(document, is_settled(advice, risk) ? DOCUMENT_VERBOSE : DOCUMENT_SHORTEST,
                      "Check", &text);
-        } else if (!advice_is_blocking(advice, risk)) { // those follow the answer
+        } else if (!advice_is_blocking(advice, risk) && !is_common(risk)) {
             util_text_format(&text, "%s (%s)", risk->message, rule->name);
             const bool is_grave = rule->residual != NULL && rule->impact <= HAZARD_FAILED_JOB;
 
             add_note(document,
-                     is_check || is_warning || is_grave ? DOCUMENT_SHORTEST : DOCUMENT_VERBOSE,
+                     is_check || is_grave || is_warning(advice, risk) ? DOCUMENT_SHORTEST
+                                                                      : DOCUMENT_VERBOSE,
                      is_check  ? "Check"
                      : is_note ? "Risk"
                                : "Warning",
                      &text);
         }
     }
+    add_common_risks(advice, document);
 }
 
 // What the changes do to every run, which no row of the table shows.
 static void add_usual_run(const struct advice *advice, struct document *document)
 {
-    static const char *const lead = "A run without a failure";
+    // The scenario's kept faults, such as a slow TaskManager, are not part of these figures.
+    const bool keeps_faults = scenario_count_kept_faults(&advice->job.scenario) > 0;
+    const char *lead = keeps_faults ? "A run without faults" : "A run without a failure";
     const struct advice_effect *usual = &advice->effects[SCENARIO_FAILURE_NONE];
     const struct run_spread *before = usual->current.costs;
     const struct run_spread *after = usual->recommended.costs;
@@ -122,7 +172,7 @@ static void add_usual_run(const struct advice *advice, struct document *document
                          run_mean(NULL, cost, &after[cost]).text,
                          run_mean(NULL, cost, &before[cost]).text);
     }
-    if (usual->change.costs[RUN_COST_BYTES].clear) {
+    if (rating_is_clear(&usual->rating, RATING_BYTES)) {
         util_text_format(&text, "%s logs %s", text.size > 0 ? ", and" : lead,
                          util_size(size, (uint64_t)after[RUN_COST_BYTES].mean));
         util_text_format(&text, " instead of %s",
@@ -197,6 +247,22 @@ static void describe_assumed_storage(const struct advice *advice, struct util_te
     }
 }
 
+// Names the estimates on which a share of failed runs in the table rests.
+static void describe_estimates(const struct advice *advice, struct util_text *text)
+{
+    struct run_outcomes all = {0};
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        run_outcomes_merge(&all, &advice->effects[type].current.outcomes);
+        run_outcomes_merge(&all, &advice->effects[type].recommended.outcomes);
+    }
+    for (enum model_root_cause root = 0; root < MODEL_ROOT_COUNT; root++) {
+        if (all.causes.runs[root] > 0 && hazard_of_root(root) != NULL) {
+            hazard_print_estimate(&advice->job.scenario, hazard_of_root(root), text);
+        }
+    }
+}
+
 static void add_assumptions(const struct advice *advice, struct document *document)
 {
     const struct advise_job *job = &advice->job;
@@ -212,6 +278,7 @@ static void add_assumptions(const struct advice *advice, struct document *docume
     }
     util_text_char(&text, '.');
     describe_assumed_storage(advice, &text);
+    describe_estimates(advice, &text);
     if (job->note[0] != '\0') {
         util_text_format(&text, " %s", job->note);
     }
@@ -278,8 +345,7 @@ void advice_add_notes(const struct advice *advice, struct document *document)
     }
     util_text_add(&text, advice->untuned);
     // The tuning is not to blame if the same fixes are dropped without it too.
-    if (tuned->is_measured && !advice_has_tuning(advice) && choice_rules_out(tuned->step) &&
-        (advice->chosen == ADVICE_ALL_FIXES || advice->chosen == ADVICE_NO_XRS)) {
+    if (advice_blames_tuning(advice) && choice_rules_out(tuned->step)) {
         util_text_format(&text, "Setting %s is not advised: %s %s.", advice->tuned_values,
                          choice_step_reason(tuned->step),
                          scenario_failure_occasion(tuned->failure).text);

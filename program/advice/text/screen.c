@@ -47,14 +47,6 @@ static void add_month(const struct advice *advice, const struct util_style *styl
     }
 }
 
-static const char *name_shown_row(const struct advice *advice)
-{
-    if (!advice_asks_to_decide(advice)) {
-        return "the advice";
-    }
-    return advice_shown_row(advice) == advice->chosen ? "choice 2" : "choice 1";
-}
-
 static bool can_write(const struct advice *advice)
 {
     struct advice_cursor at = {0};
@@ -90,8 +82,8 @@ uint32_t advice_add_summary(const struct advice *advice, struct document *docume
     advice_add_choices(advice, document);
     const uint32_t n_leading = document->n_blocks;
 
-    advice_add_decision(advice, document);
     advice_add_options(advice, document);
+    advice_add_decision(advice, document);
     advice_add_ci(advice, document);
     advice_add_offers(advice, document);
     advice_add_further_gains(advice, document);
@@ -108,13 +100,12 @@ void advice_print(const struct advice *advice, const struct advice_write *write,
 
     util_page_init(&part, &text, &page->style);
     advice_add_answer(advice, advice->job.scenario.name, &document);
-    advice_monthly_add_warning(&advice->job.input, name_shown_row(advice),
+    advice_monthly_add_warning(&advice->job.input, "the advice",
                                &advice->rows[ADVICE_AS_WRITTEN].month,
-                               &advice->rows[advice_shown_row(advice)].month, &document);
+                               &advice->rows[advice->chosen].month, &document);
     advice_add_failures(advice, &document);
     add_month(advice, &page->style, &document);
     advice_add_choices(advice, &document);
-    advice_add_decision(advice, &document);
     if (write == NULL || write->status != ADVICE_WRITE_OK) {
         advice_add_options(advice, &document);
     }
@@ -131,6 +122,7 @@ void advice_print(const struct advice *advice, const struct advice_write *write,
     if (write != NULL && write->status == ADVICE_WRITE_OK) {
         advice_add_gains(advice, &document);
     }
+    advice_add_decision(advice, &document);
     advice_add_ci(advice, &document);
     advice_add_offers(advice, &document);
     if (!page->style.verbose) {

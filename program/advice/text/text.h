@@ -26,12 +26,35 @@ void advice_sweep_json(const struct advice *advice, struct util_text *text);
 
 // Appends the answer, what it adds, and what still fails. `subject` names the job or the jobs.
 void advice_add_answer(const struct advice *advice, const char *subject, struct document *document);
+// Appends its opening of at most three sentences, for a job with runs.
+void advice_describe_opening(const struct advice *advice, const char *subject,
+                             struct util_text *text);
+// Appends the notes on what the opening has no room for.
+void advice_add_remains(const struct advice *advice, struct document *document);
 // Appends a line for each failure type, and the notes on the damage.
 void advice_add_failures(const struct advice *advice, struct document *document);
+// Appends the notes on how large the damage to the output is, and on its remedy.
+void advice_add_damage(const struct advice *advice, struct document *document);
 // Appends the rows between which the rule has chosen, for --verbose.
 void advice_add_choices(const struct advice *advice, struct document *document);
-// Appends both choices of the answer "Decide". Any other answer has none.
+// Appends the owner's decision, if there is one and the answer has not opened with it.
 void advice_add_decision(const struct advice *advice, struct document *document);
+// Whether the answer opens with it, because no option comes before it.
+bool advice_opens_with_decision(const struct advice *advice);
+// Appends the decision with its table and its commands. Its first paragraph is of this kind.
+void advice_add_question(const struct advice *advice, enum document_kind kind,
+                         struct document *document);
+// Appends what the owner would prevent, as in "a TaskManager loss still fails this job".
+void advice_describe_stake(const struct advice *advice, struct util_text *text);
+// Appends the fixes that only the choice with duplicates has, as in "restarts and -Xrs".
+void advice_name_further_fixes(const struct advice *advice, struct util_text *text);
+// Appends a table of the failure types in which that choice differs from the chosen one.
+void advice_add_decision_table(const struct advice *advice, struct document *document);
+// Appends sentences on how the job's code can prevent duplicate rows, if it can.
+void advice_describe_remedy(const struct advice *advice, struct util_text *text);
+// Appends a lead and the command of an offered row, and releases `lead`. `label` may be NULL.
+void advice_add_offer(const struct advice *advice, enum advice_row_id id, const char *label,
+                      struct util_text *lead, struct document *document);
 // Appends the other choices that matter, with their commands.
 void advice_add_offers(const struct advice *advice, struct document *document);
 // Appends the verdict of CI, and the lines that it needs to pass.
@@ -59,15 +82,16 @@ void advice_add_page(struct util_page *page, struct document *document);
 bool advice_lists_row(const struct advice *advice, enum advice_row_id id);
 // The verdict on such a row.
 const char *advice_row_verdict(const struct advice *advice, enum advice_row_id id);
-// Whether the shown row clearly adds delay after a type of failure, or is clearly worse in any way.
+// Whether the chosen row clearly adds delay after a type of failure, or is clearly worse in any
+// way.
 bool advice_adds_delay(const struct advice *advice, enum scenario_failure_type type);
 bool advice_gets_worse(const struct advice *advice, enum scenario_failure_type type);
 // Appends the command that gives the options of an offered row other than the chosen one.
 void advice_describe_command(const struct advice *advice, enum advice_row_id id,
                              struct util_text *text);
-// Whether the second choice of the answer "Decide" fails more often than the first.
+// Whether the chosen row fails more often than the one with accepted duplicates.
 bool advice_trades_failures(const struct advice *advice);
-// Appends the comments with which that choice passes CI.
+// Appends the comments with which a choice against duplicates passes CI.
 void advice_describe_comments(const struct advice *advice, struct util_text *text);
 // The outcomes that `expect` must also allow, as in "failed, hung"; or NULL.
 const char *advice_missing_outcomes(const struct advice *advice);

@@ -7,6 +7,8 @@
 #include "advice/advice.h"
 #include "util/estimate.h"
 
+#define ADVICE_MOST_RUNS 0.5 // as a share
+
 enum advice_count { ADVICE_FAILED, ADVICE_WRONG, ADVICE_SILENT, ADVICE_LEFT_ROWS };
 
 // The text lasts until the end of the full expression.
@@ -23,9 +25,6 @@ struct advice_words advice_amount(struct util_unit unit, double value);
 
 // Whether the advice has runs to show.
 bool advice_has_runs(const struct advice *advice);
-// The row that the screen compares with the job as written. That is the chosen one, unless the
-// owner must decide between it and the very options that the job has.
-enum advice_row_id advice_shown_row(const struct advice *advice);
 // The units of lost work and of delay on the whole screen.
 struct util_unit advice_work_unit(const struct advice *advice);
 struct util_unit advice_delay_unit(const struct advice *advice);
@@ -38,13 +37,27 @@ enum scenario_failure_type advice_find_largest(const struct advice *advice, enum
 // The set of the failure types in which that share exceeds `least`.
 unsigned advice_find_types(const struct advice *advice, enum advice_row_id id,
                            enum advice_count count, double least);
-// Appends a set that is not empty, as in "after a node loss or a node drain".
-void advice_describe_types(const struct advice *advice, unsigned types, struct util_text *text);
-// Appends "Up to 13% of the runs" for the largest such share. For a fleet, it names the job.
-void advice_describe_most(const struct advice *advice, enum advice_row_id id,
-                          enum advice_count count, struct util_text *text);
+// What the wrong output of the rows on the screen consists of: "duplicate rows" or "wrong output".
+const char *advice_name_output(const struct advice *advice);
+// The same as the heading of a column.
+const char *advice_head_output(const struct advice *advice);
+// Appends the largest such share with its failure type, as in "13% of the runs fail after a node
+// drain". `verb` is "fail" there. For a fleet, it names the job with the largest share.
+void advice_describe_largest(const struct advice *advice, enum advice_row_id id,
+                             enum advice_count count, const char *verb, struct util_text *text);
 // Appends a sentence on the runs of a row that fail, or that finish with wrong output.
 void advice_describe_risk(const struct advice *advice, enum advice_row_id id,
                           enum advice_count count, struct util_text *text);
+// Whether a row finishes with wrong output in at most one run of twenty under every type.
+bool advice_has_rare_output(const struct advice *advice, enum advice_row_id id);
+// Appends when that happens, as in "only after a failure in about the last 4 s of the job".
+void advice_describe_window(const struct advice *advice, enum advice_row_id id,
+                            struct util_text *text);
+// Appends a clause on what makes the advice clearly worse under a type, as in "the delay after a
+// node loss rises from 6.7 to 12 min".
+void advice_describe_harm(const struct advice *advice, enum scenario_failure_type type,
+                          struct util_text *text);
+// Turns the first letter from this offset on into a capital.
+void advice_capitalize(struct util_text *text, size_t offset);
 
 #endif

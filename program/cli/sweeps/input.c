@@ -63,6 +63,7 @@ static void adapt_to_job(const struct cli_arguments *arguments, struct scenario_
         const struct hazard_context context = hazard_context_of_scenario(&scenario);
 
         (void)cli_today(scenario.today); // a comment can have expired
+        sweep->accepts_duplicates &= config_find_limit(scenario.flink, scenario.today) == NULL;
         sweep->accepts_duplicates |= scenario_accepts_duplicates(&scenario);
         if (runs->is_default && hazard_can_duplicate(&context.job)) {
             runs->at_least = runs->at_most = runs->batch = ADVISE_MANY_RUNS;

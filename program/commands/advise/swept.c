@@ -101,9 +101,6 @@ static bool decide(struct swept *s, const struct selection *selection)
     }
     // The best values of another profile say nothing about Flink.
     grid->is_hardened ? advice_tune(advice) : advice_take_tuning(advice, selection);
-    advice_complete_proposal(advice);
-    advice_decide(advice);
-    advice_review_plan(advice);
     advice_conclude(advice);
     return has_fixes;
 }

@@ -149,7 +149,9 @@ static void describe_wrong_output(const struct check_sample *sample,
     if (is_due_to_sink) {
         util_text_add(text, "to accept only these duplicates, add a comment to the Flink "
                             "configuration:\n"
-                            "  # recoup: allow SINK-TWICE until YYYY-MM-DD, REASON\n");
+                            "  # recoup: allow SINK-TWICE until YYYY-MM-DD, REASON\n"
+                            "with limit in place of allow, check still fails if they clearly "
+                            "rise\n");
     }
 }
 

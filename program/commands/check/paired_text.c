@@ -232,6 +232,10 @@ static void put_wrong_output(const struct check_paired *paired, struct util_text
         put_movement(turned, SCENARIO_MEASURE_OUTCOME, text);
         util_text_char(text, '\n');
     }
+    if (type != NULL && paired->sample->allowance != NULL && paired->sample->allowance->is_limit) {
+        util_text_add(text, "note: the configuration limits SINK-TWICE, so its duplicates must not "
+                            "rise\n");
+    }
     type = find_wrong_output(paired, CHECK_WRONG_OUTPUT_ACCEPTED);
     if (type != NULL && paired->sample->allowance != NULL) {
         util_text_format(text, "note: the configuration allows SINK-TWICE until %s\n",

@@ -132,7 +132,8 @@ static void take_sweep(struct grid *grid, int64_t id)
         " " ORIGIN_SQL("accepts_duplicates") ", " ORIGIN_SQL("fixes[0]") " IS NOT NULL,"
         " " ORIGIN_SQL("advised") ", " ORIGIN_SQL("replaced_faults") ", arguments,"
         " " ORIGIN_SQL("fixed_rules") ","
-        " (SELECT min(profile = 'hardened') FROM point WHERE sweep_id = sweep.id)"
+        " (SELECT min(profile = 'hardened') FROM point WHERE sweep_id = sweep.id),"
+        " " ORIGIN_SQL("accepted_causes")
         " FROM sweep WHERE id = ?", id);
     // clang-format on
     if (database_statement_row(&s)) {
@@ -153,6 +154,7 @@ static void take_sweep(struct grid *grid, int64_t id)
         grid->current_value = grid_column(grid, &s, 12);
         grid->fixed_value = grid_column(grid, &s, 13);
         grid->accepts_duplicates = sqlite3_column_int(s.statement, 14) != 0;
+        grid->accepted_causes = (uint64_t)sqlite3_column_int64(s.statement, 21);
         grid->has_fixes = sqlite3_column_int(s.statement, 15) != 0;
         grid->is_advised = sqlite3_column_int(s.statement, 16) != 0;
         grid->adds_current = grid->tuning > 0 || grid->is_advised;

@@ -213,12 +213,14 @@ struct grid {
     uint32_t n_fixed_rules; // as in struct scenario_sweep; 0 if it is not known
     bool is_hardened;      // its points have that profile, so no option of Flink follows from them
     bool has_earlier_rule; // than DATABASE_SELECTION_VERSION
-    // Only sweep_jobs_compare sets these two, and not in the grids of the conditions.
+    // Only sweep_jobs_compare sets these three, and not in the grids of the conditions.
     bool has_changed_job;
+    bool lacks_job; // its files were not found, so they may have changed
     char today[UTIL_DATE_TEXT];
     bool is_advised;       // as in struct scenario_sweep, like the next two
     bool accepts_duplicates;
     bool adds_current;
+    uint64_t accepted_causes; // by the job's files; `accepts_duplicates` decides on SINK-TWICE
     uint32_t tuning;  // as in struct scenario_replications
     uint32_t current; // the point with the scenario's own values; or GRID_NONE
     uint32_t fixed;   // the same with the sweep's fixes; `current` if it has none

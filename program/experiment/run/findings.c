@@ -104,10 +104,11 @@ void run_findings_of(const struct scenario *scenario, struct run_findings *findi
 bool run_findings_need_all_failures(const struct scenario *scenario)
 {
     const struct hazard_context context = hazard_context_of_scenario(scenario);
+    const struct hazard *sink = hazard_of_root(MODEL_ROOT_SINK_TWICE);
     struct hazard_finding finding;
 
     return !scenario_allows_wrong_output(scenario) &&
-           (hazard_forbids_duplicates(&context) ||
+           ((hazard_can_duplicate(&context.job) && !hazard_is_suppressed(&context, sink)) ||
             (hazard_test(&context, hazard_find("RESUBMITTED"), &finding) &&
              hazard_finding_is_open(&finding)));
 }

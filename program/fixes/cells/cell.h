@@ -7,6 +7,7 @@
 #ifndef RECOUP_FIXES_CELLS_CELL_H
 #define RECOUP_FIXES_CELLS_CELL_H
 
+#include "experiment/choose.h"
 #include "fixes/cells/job.h"
 
 // Sets of failure types.
@@ -59,10 +60,17 @@ struct stats_comparison advise_compare_job(const struct advise_cell *baseline,
 struct stats_comparison advise_compare(struct advise_job *job, const struct advise_cell *baseline,
                                        const struct advise_cell *candidate);
 
-// Returns the first failure type under which the candidate clearly adds delay or lost work without
-// being clearly safer, or SCENARIO_FAILURE_COUNT. With `compares_durations`, only a longer job
-// counts.
-enum scenario_failure_type advise_find_harm(struct advise_job *job,
+// The runs of one job of a cell, as they are rated.
+struct rating_cell advise_cell_sample(const struct advise_job *job, const struct advise_cell *cell,
+                                      uint32_t index);
+// The causes of wrong output that the job's files or the command accept.
+uint64_t advise_accepted_causes(const struct advise_job *job);
+// Rates the change from one cell to another, for all jobs.
+struct rating advise_rate(const struct advise_job *job, const struct advise_cell *baseline,
+                          const struct advise_cell *candidate, struct rating_terms terms);
+// Returns the first failure type under which the candidate clearly adds a cost without being
+// clearly safer, or SCENARIO_FAILURE_COUNT.
+enum scenario_failure_type advise_find_harm(const struct advise_job *job,
                                             const struct advise_cells *baseline,
                                             const struct advise_cells *candidate,
                                             bool compares_durations);

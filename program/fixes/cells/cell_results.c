@@ -4,8 +4,8 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "experiment/prefer.h"
 #include "fixes/cells/cell.h"
+#include "loader/metrics.h"
 #include "util/allocate.h"
 
 static struct stats_cell cell_of(const struct advise_cell *cell, uint32_t index)
@@ -68,35 +68,51 @@ struct stats_comparison advise_compare(struct advise_job *job, const struct advi
     return comparison;
 }
 
-// A run that fails early seems cheap, so a change that prevents failures may cost more.
-static bool clearly_rises(const struct stats_comparison *change, enum run_cost cost)
+struct rating_cell advise_cell_sample(const struct advise_job *job, const struct advise_cell *cell,
+                                      uint32_t index)
 {
-    return change->costs[cost].clear &&
-           change->costs[cost].mean >
-               stats_negligible_ns(change->costs[RUN_COST_FAULTLESS].baseline_mean,
-                                   change->spared_share) &&
-           choice_prefer(change, cost) == STATS_CLEARLY_WORSE;
+    const struct database_runs *runs = advise_cell_runs(cell, index);
+    const bool is_own = cell != NULL && cell->type == SCENARIO_FAILURE_SCENARIO;
+
+    return (struct rating_cell){runs->runs, runs->n, is_own && advise_job_has_history(job, index)};
 }
 
-static bool costs_more(const struct stats_comparison *change, bool compares_durations)
+uint64_t advise_accepted_causes(const struct advise_job *job)
 {
-    if (compares_durations) {
-        return clearly_rises(change, RUN_COST_MAKESPAN);
+    return rating_with_duplicates(hazard_accepted_causes(&job->scenario),
+                                  job->input.accepts_duplicates ||
+                                      scenario_accepts_duplicates(&job->scenario));
+}
+
+struct rating advise_rate(const struct advise_job *job, const struct advise_cell *baseline,
+                          const struct advise_cell *candidate, struct rating_terms terms)
+{
+    const uint32_t n = job->fleet.n_jobs;
+    struct rating_cell *cells = util_calloc(2 * (size_t)n + 1, sizeof(*cells));
+
+    for (uint32_t i = 0; i < n; i++) {
+        cells[i] = advise_cell_sample(job, baseline, i);
+        cells[n + i] = advise_cell_sample(job, candidate, i);
     }
-    return clearly_rises(change, RUN_COST_LOST_WORK) ||
-           clearly_rises(change, RUN_COST_EFFECTIVE_DELAY);
+    const struct rating rating = rating_of_change(cells, cells + n, n, terms);
+
+    free(cells);
+    return rating;
 }
 
-enum scenario_failure_type advise_find_harm(struct advise_job *job,
+enum scenario_failure_type advise_find_harm(const struct advise_job *job,
                                             const struct advise_cells *baseline,
                                             const struct advise_cells *candidate,
                                             bool compares_durations)
 {
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        const struct stats_comparison change =
-            advise_compare(job, baseline->of[type], candidate->of[type]);
+    const struct rating_terms terms = {advise_accepted_causes(job), compares_durations,
+                                       RATING_WITHOUT_IO};
 
-        if (type != SCENARIO_FAILURE_NONE && costs_more(&change, compares_durations)) {
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct rating rating =
+            advise_rate(job, baseline->of[type], candidate->of[type], terms);
+
+        if (type != SCENARIO_FAILURE_NONE && rating_only_costs(&rating)) {
             return type;
         }
     }

@@ -220,7 +220,8 @@ enum advise_status advise_job_open(struct advise_job *job, const struct advise_i
         scenario_release(&original);
     }
     job->context.today = input->today;
-    job->context.accepts_duplicates = input->accepts_duplicates;
+    job->input.accepts_duplicates &= hazard_find_limit(&job->context) == NULL;
+    job->context.accepts_duplicates = job->input.accepts_duplicates;
     if (input->config != NULL) {
         job->context.config_path = input->config->path;
     }

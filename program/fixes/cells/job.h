@@ -45,7 +45,8 @@ struct advise_input { // everything is borrowed
     bool wants_details;            // the causes of the remaining risks
     bool wants_gains;              // of each fix
     const char *command;           // that repeats the advice, for a screen to add options to
-    bool accepts_duplicates;       // as in struct hazard_context
+    const char *database;          // that the command was given, or NULL
+    bool accepts_duplicates; // as in struct hazard_context; an open job that limits them lacks it
     bool keeps_profile;            // a hardened scenario is not replaced by Flink
     struct database_cell_store *stored; // cells to reuse and to add to; may be NULL
     const char *version;

@@ -396,10 +396,29 @@ bool hazard_has_repeating_sink(const struct hazard_context *context)
                                  : can_script_duplicate(context);
 }
 
+bool hazard_has_unknown_sink(const struct hazard_context *context)
+{
+    if (context->scenario != NULL) {
+        return context->scenario->has_unknown_sink;
+    }
+    for (const struct config_sink *at = hazard_script(context)->sinks; at != NULL; at = at->next) {
+        const struct scenario_connector *sink = config_sink_connector(context->config, at);
+
+        if (sink == NULL ? !at->keeps_no_rows
+                         : sink->commit == SCENARIO_COMMIT_UNKNOWN || at->has_doubtful_key) {
+            return !hazard_is_streaming(&(struct hazard_check){.context = context});
+        }
+    }
+    return false;
+}
+
 bool hazard_forbids_duplicates(const struct hazard_context *context)
 {
-    return hazard_has_repeating_sink(context) && !context->accepts_duplicates &&
-           !hazard_is_suppressed(context, &sink_twice);
+    const bool is_accepted =
+        context->accepts_duplicates || hazard_is_suppressed(context, &sink_twice);
+
+    return (hazard_has_repeating_sink(context) || hazard_has_unknown_sink(context)) &&
+           (!is_accepted || hazard_find_limit(context) != NULL);
 }
 
 const struct hazard *const hazards_of_output[] = {&input_twice, &sink_twice, NULL};

@@ -74,11 +74,25 @@ static int find_advice(struct cli_advisor *advisor, const struct scenario *scena
         advice->proposal.job = &advice->job; // the sliders read the options through it
         (void)advise_job_open(&advice->job, &input); // the check below reads its status
     } else if (advice_find_plan(advice, &input) == ADVISE_OK) {
-        advice_conclude(advice);
         advice_hide_jvm_options(advice);
+        advice_hide_row_options(advice, advice->with_duplicates);
         (void)advice_add_summary(advice, screen);
     }
     return cli_advisor_check(advisor, &advice->job);
+}
+
+// `names` receives a text that the page borrows.
+static void take_plans(const struct advice *advice, struct util_text *names, struct play_page *page)
+{
+    const struct advice_effect *own = &advice->effects[SCENARIO_FAILURE_SCENARIO];
+
+    page->plans[PLAY_ADVISED] = page->plans[PLAY_WITH_DUPLICATES] = &advice->plan;
+    page->own = own->current.outcomes.runs > 0 ? own : NULL;
+    if (advice_asks_to_decide(advice)) {
+        page->plans[PLAY_WITH_DUPLICATES] = &advice->rows[advice->with_duplicates].plan;
+        advice_name_further_fixes(advice, names);
+        page->further_fixes = util_text_string(names);
+    }
 }
 
 static int make_page(struct cli_advisor *advisor, const struct util_text *module,
@@ -89,7 +103,8 @@ static int make_page(struct cli_advisor *advisor, const struct util_text *module
     struct advice advice = {0};
     struct play_page page = {.module = module->data, .module_size = module->size};
     struct util_text command = {0};
-    struct util_text sweep = {0};
+    struct util_text advise = {0};
+    struct util_text names = {0};
     struct scenario scenario;
     int code;
 
@@ -99,16 +114,16 @@ static int make_page(struct cli_advisor *advisor, const struct util_text *module
         code = find_advice(advisor, &scenario, &advice, &page.screen);
     }
     if (code == CLI_DONE) {
-        page.plan = &advice.plan;
+        take_plans(&advice, &names, &page);
         page.context = &advice.job.context;
         // A page is given away: it tells of no folder of whoever made it.
         util_text_add(&command, "recoup ");
         cli_command_words(&command, arguments);
         page.command = util_text_string(&command);
-        util_text_format(&sweep, "recoup sweep%s%s", page.command + strlen("recoup run"),
+        util_text_format(&advise, "recoup advise%s%s", page.command + strlen("recoup run"),
                          cli_arguments_value(arguments, "accept") != NULL ? " --accept SINK-TWICE"
                                                                           : "");
-        page.sweep_command = util_text_string(&sweep);
+        page.advise_command = util_text_string(&advise);
         page.scenario = &scenario;
         play_find_sliders(&advice, &page);
         play_write(&page, html);
@@ -117,7 +132,8 @@ static int make_page(struct cli_advisor *advisor, const struct util_text *module
     advice_release(&advice);
     scenario_release(&scenario);
     util_text_release(&command);
-    util_text_release(&sweep);
+    util_text_release(&advise);
+    util_text_release(&names);
     return code;
 }
 

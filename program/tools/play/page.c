@@ -22,34 +22,54 @@ static void put_slider(struct util_json *json, const struct play_page *page,
     util_json_object(json);
     util_json_put_string(json, "key", slider->key);
     util_json_put_string(json, "name", slider->name);
-    util_json_put_bool(json, "isLinked", slider->is_linked);
     util_json_put_u64(json, "current", slider->current);
-    util_json_put_u64(json, "advised", slider->advised);
     util_json_put_array(json, "steps");
     for (const struct play_step *step = slider->steps; step < slider->steps + slider->n_steps;
          step++) {
         util_json_object(json);
         util_json_put_string(json, "text", step->text);
         util_json_put_strings(json, "dependents", step->dependents.sets, step->dependents.n_sets);
-        util_json_put_strings(json, "advisedDependents", step->advised_dependents.sets,
-                              step->advised_dependents.n_sets);
         util_json_end_object(json);
     }
     util_json_end_array(json);
-    play_warnings(page, slider, json);
+    play_warnings(page, slider, NULL, json);
     util_json_end_object(json);
 }
 
-// The recommended options as overrides, and a sentence for each fix.
-static void put_advice(struct util_json *json, const struct play_page *page)
+// What a plan changes about a slider.
+static void put_planned_slider(struct util_json *json, const struct play_page *page,
+                               const struct play_slider *slider, enum play_plan plan)
 {
+    util_json_object(json);
+    util_json_put_bool(json, "isLinked", slider->is_linked[plan]);
+    util_json_put_u64(json, "advised", slider->advised[plan]);
+    util_json_put_array(json, "advisedDependents");
+    for (uint32_t i = 0; i < slider->n_steps; i++) {
+        const struct hazard_overrides *sets = &slider->steps[i].advised_dependents[plan];
+
+        util_json_array(json);
+        for (uint32_t k = 0; k < sets->n_sets; k++) {
+            util_json_string(json, sets->sets[k]);
+        }
+        util_json_end_array(json);
+    }
+    util_json_end_array(json);
+    play_warnings(page, slider, &plan, json);
+    util_json_end_object(json);
+}
+
+// The options of a plan as overrides, and a sentence for each fix.
+static void put_plan(struct util_json *json, const struct play_page *page, enum play_plan index)
+{
+    const struct hazard_report *plan = page->plans[index];
     const struct hazard_context context = hazard_context_of_scenario(page->scenario);
     struct hazard_overrides overrides = {0};
     struct util_text reason = {0};
 
+    util_json_object(json);
     util_json_put_array(json, "reasons");
-    for (uint32_t i = 0; i < page->plan->n_findings; i++) {
-        const struct hazard_finding *finding = &page->plan->findings[i];
+    for (uint32_t i = 0; i < plan->n_findings; i++) {
+        const struct hazard_finding *finding = &plan->findings[i];
 
         hazard_overrides_add_fix(&overrides, &context, &finding->fix);
         util_text_format(&reason, "%s: %s. ", finding->hazard->name, finding->hazard->title);
@@ -59,8 +79,43 @@ static void put_advice(struct util_json *json, const struct play_page *page)
     }
     util_json_end_array(json);
     util_json_put_strings(json, "advice", overrides.sets, overrides.n_sets);
+    util_json_put_array(json, "sliders");
+    for (uint32_t i = 0; i < page->n_sliders; i++) {
+        put_planned_slider(json, page, &page->sliders[i], index);
+    }
+    util_json_end_array(json);
+    util_json_end_object(json);
     hazard_overrides_release(&overrides);
     util_text_release(&reason);
+}
+
+static void put_delay(struct util_json *json, const char *key, const struct run_summary *summary)
+{
+    const struct run_spread *delay = &summary->costs[RUN_COST_EFFECTIVE_DELAY];
+
+    util_json_put_object(json, key);
+    util_json_put_rounded(json, "mean", delay->n > 0 ? delay->mean : 0);
+    util_json_put_rounded(json, "margin", delay->n > 1 ? (delay->high_95 - delay->low_95) / 2 : 0);
+    util_json_end_object(json);
+}
+
+static void put_advice(struct util_json *json, const struct play_page *page)
+{
+    util_json_put_array(json, "plans");
+    put_plan(json, page, PLAY_ADVISED);
+    if (page->further_fixes != NULL) {
+        put_plan(json, page, PLAY_WITH_DUPLICATES);
+    }
+    util_json_end_array(json);
+    util_json_put_string(json, "furtherFixes", page->further_fixes);
+    // The page states the delay of the advice from the advice's runs, and not from its own.
+    if (page->own != NULL) {
+        util_json_put_object(json, "ownDelay");
+        util_json_put_u64(json, "runs", page->own->current.outcomes.runs);
+        put_delay(json, "today", &page->own->current);
+        put_delay(json, "changed", &page->own->recommended);
+        util_json_end_object(json);
+    }
 }
 
 // The page has no comments of the configuration, which may hold secrets, so it gets their rules.
@@ -108,7 +163,7 @@ static void put_data(const struct play_page *page, struct util_text *text)
 
     util_json_begin(&json, text);
     util_json_put_string(&json, "command", page->command);
-    util_json_put_string(&json, "sweep", page->sweep_command);
+    util_json_put_string(&json, "advise", page->advise_command);
     // As a string, because JavaScript's numbers have 53 bits.
     (void)snprintf(seed, sizeof(seed), "%" PRIu64, page->scenario->config.seed);
     util_json_put_string(&json, "seed", seed);
@@ -200,7 +255,9 @@ void play_release(struct play_page *page)
          slider++) {
         for (uint32_t i = 0; i < slider->n_steps; i++) {
             hazard_overrides_release(&slider->steps[i].dependents);
-            hazard_overrides_release(&slider->steps[i].advised_dependents);
+            for (enum play_plan plan = 0; plan < PLAY_PLANS; plan++) {
+                hazard_overrides_release(&slider->steps[i].advised_dependents[plan]);
+            }
         }
     }
     document_release(&page->screen);

@@ -403,6 +403,7 @@ const SEED_MAX = 2n ** 63n - 1n;
 // that the user has chosen. Only Reset forgets them.
 const initialState = () => ({
     isAdvised : true,
+    acceptsDuplicates : false,
     moved : new Map(),
     crash : FIRST_CRASH,
     ownCrash : null,
@@ -420,22 +421,25 @@ function crashSets() {
 }
 const pathOf = (set) => set.slice(0, set.indexOf('='));
 const valueOf = (set) => set.slice(set.indexOf('=') + 1);
-const startOf = (slider) => state.isAdvised ? slider.advised : slider.current;
+// The second plan has the further fixes of the advice's decision.
+const plan = () => data.plans[state.acceptsDuplicates ? 1 : 0];
+const planned = (slider) => plan().sliders[data.sliders.indexOf(slider)];
+const startOf = (slider) => state.isAdvised ? planned(slider).advised : slider.current;
 const setOf = ([ slider, step ]) => `config.${slider.key}=${slider.steps[step].text}`;
 // The options that follow the moved sliders, unless their own slider was moved. Two linked timeouts
 // would ask for values that do not fit together, so only the first of them leads.
 function dependents() {
   const own = [...state.moved].map(setOf).map(pathOf);
-  const leader = data.sliders.find((slider) => slider.isLinked && state.moved.has(slider));
+  const leader = data.sliders.find((slider) => planned(slider).isLinked && state.moved.has(slider));
   return [...state.moved]
-    .filter(([slider]) => !state.isAdvised || !slider.isLinked || slider === leader)
-    .flatMap(([slider, step]) => state.isAdvised ? slider.steps[step].advisedDependents
+    .filter(([slider]) => !state.isAdvised || !planned(slider).isLinked || slider === leader)
+    .flatMap(([slider, step]) => state.isAdvised ? planned(slider).advisedDependents[step]
       : slider.steps[step].dependents)
     .filter((set) => !own.includes(pathOf(set)));
 }
 const departures = () => [...state.moved].filter(([slider, step]) => step !== startOf(slider));
 function changes() {
-  const sets = [...(state.isAdvised ? data.advice : []), ...dependents(),
+  const sets = [...(state.isAdvised ? plan().advice : []), ...dependents(),
     ...departures().map(setOf)];
   return [...new Map(sets.map((set) => [pathOf(set), set])).values()];
 }
@@ -623,19 +627,24 @@ function block({kind, label, text}) {
 
 // Only the advice has met all failure types, so any other value gets a command that checks it.
 function offer() {
+  const command = data.advise + (state.acceptsDuplicates ? ' --accept SINK-TWICE' : '');
+  if (isAdvice() && state.acceptsDuplicates) {
+    return [element('p', 'These fixes can add duplicate rows. If those do no harm, this command ' +
+      'prints the options to paste:'), ...copyable(command, 'Copy the command')];
+  }
   if (isAdvice()) {
     const source = element('p', 'This is the answer of recoup advise, which tries every failure ' +
       'type at many times.', {className: 'aside'});
     return data.screen.length ? [source, ...data.screen.flatMap(block)] : [];
   }
   // A sweep would let a linked timeout follow another, unless it varies that one too.
-  const own = [...state.moved].filter(([slider, step]) => step !== slider.advised);
-  const hasLeader = own.some(([slider]) => slider.isLinked);
+  const own = [...state.moved].filter(([slider, step]) => step !== planned(slider).advised);
+  const hasLeader = own.some(([slider]) => planned(slider).isLinked);
   const varied = [...state.moved]
-    .filter(([slider, step]) => step !== slider.advised || (hasLeader && slider.isLinked))
+    .filter(([slider, step]) => step !== planned(slider).advised || (hasLeader && planned(slider).isLinked))
     .flatMap((moved) => ['--vary', shell(setOf(moved))]);
   if (varied.length === 0) {
-      return data.advice.length
+      return plan().advice.length
                  ? [ element('p', 'This run lacks the recommended fixes. Apply them to ' +
                                       'get their options.') ]
                  : [];
@@ -643,13 +652,13 @@ function offer() {
   // A sweep with --vary applies the fixes, but tunes only what it varies.
   const tuned = data.sliders
     .filter((slider) => state.isAdvised && slider.key.endsWith('.min-pause') &&
-      slider.advised !== slider.current && (state.moved.get(slider) ?? slider.advised) ===
-      slider.advised)
-    .flatMap((slider) => ['--vary', shell(setOf([slider, slider.advised]))]);
+      planned(slider).advised !== slider.current && (state.moved.get(slider) ?? planned(slider).advised) ===
+      planned(slider).advised)
+    .flatMap((slider) => ['--vary', shell(setOf([slider, planned(slider).advised]))]);
   return [element('p', 'These values are not the advice, and one failure cannot show that they ' +
     'are safe. This command compares them with your own, tries the best under all failure ' +
     'types, and prints the options to paste:'),
-  ...copyable([data.sweep, ...varied, ...tuned].join(' '), 'Copy the command')];
+  ...copyable([command, ...varied, ...tuned].join(' '), 'Copy the command')];
 }
 
 function take() {
@@ -665,7 +674,7 @@ function objections(slider, found) {
   if (dependents().some((set) => pathOf(set) === `config.${slider.key}`)) return [];
   const step = state.moved.get(slider) ?? startOf(slider);
   const isAlone = [...state.moved.keys()].every((moved) => moved === slider);
-  return (state.isAdvised ? slider.advisedWarnings : slider.warnings)
+  return (state.isAdvised ? planned(slider).advisedWarnings : slider.warnings)
     .filter((warning) => warning.step === step)
     .flatMap((warning) => isAlone || !warning.isRechecked ? warning
       : found.filter(({rule}) => rule === warning.rule));
@@ -689,6 +698,10 @@ function warn(found) {
     .map((f) => `${f.severity} ${sentences(f)}`));
 }
 
+// The advice below has this delay, so the page does not give another one from other runs.
+const ownDelay = () => isAdvice() && !state.acceptsDuplicates && state.crash === null &&
+  state.seed === data.seed ? data.ownDelay : undefined;
+
 async function seeds(turn) {
     const list = state.runs.today.seeds, many = list.length, found = {today : [], changed : []};
     const count = (test) => (name) => `${found[name].filter(test).length} of ${found[name].length}`;
@@ -710,7 +723,8 @@ async function seeds(turn) {
         return values.length ? format(Math.trunc(values.reduce((a, b) => a + b) / values.length))
                              : '-';
     };
-    const means = (name) => `effective delay ${mean(name, 'effective_delay_ns', duration)}, ` +
+    const means = (name) =>
+        (ownDelay() ? '' : `effective delay ${mean(name, 'effective_delay_ns', duration)}, `) +
                             `lost work ${mean(name, 'lost_work_ns', slots)}`;
     for (let seed = 1; seed <= many && turn === state.turn; seed++) {
         for (const [name, own] of [[ 'today', [] ], [ 'changed', changes() ]]) {
@@ -732,12 +746,15 @@ async function seeds(turn) {
   }
   if (turn !== state.turn) return;
   // The run shown can miss a gain that only some seeds have.
-  const delay = (name) => mean(name, 'effective_delay_ns', duration);
+  const delay = (name) => ownDelay()
+    ? `${duration(ownDelay()[name].mean)} \u00b1 ${duration(ownDelay()[name].margin)}`
+    : mean(name, 'effective_delay_ns', duration);
   const hasWrong = [...found.today, ...found.changed].some((job) => job.wrong_output);
   const bad = (name) => `${failed(name)} runs failed or hung` +
     `${hasWrong ? `, and ${wrong(name)} had wrong output` : ''}${causes(name)}`;
-  const comparison = ` With the changes, ${bad('changed')}. The mean ` +
-    `effective delay is ${delay('today')}; with the changes, ${delay('changed')}.`;
+  const comparison = ` With the changes, ${bad('changed')}. ` +
+    (ownDelay() ? `In the ${ownDelay().runs} runs of the advice, the` : 'The') +
+    ` mean effective delay is ${delay('today')}; with the changes, ${delay('changed')}.`;
   say('verdict', `With ${faults}, ${bad('today')}.${changes().length ? comparison : ''}`);
 }
 
@@ -824,7 +841,7 @@ function showSlider(slider, following)
         followed ? nearestStep(slider, followed) : state.moved.get(slider) ?? startOf(slider);
     const text = followed ? `${followed} (follows)`
                           : slider.steps[step].text + (step === slider.current   ? ' (current)'
-                                                       : step === slider.advised ? ' (recommended)'
+                                                       : step === planned(slider).advised ? ' (recommended)'
                                                                                  : '');
     input.value = step;
     input.setAttribute('aria-valuetext', text);
@@ -849,6 +866,8 @@ function showFailure(run) {
 function showControls() {
     const following = new Map(dependents().map((set) => [pathOf(set), valueOf(set)]));
     byId('advised').checked = state.isAdvised;
+    byId('accepted').checked = state.acceptsDuplicates;
+    listItems('reasons', plan().reasons);
     showFailure();
     for (const slider of data.sliders)
         showSlider(slider, following);
@@ -878,10 +897,18 @@ function range(from, to, value) {
 }
 
 function controls() {
-  byId('advice-part').hidden = data.advice.length === 0;
-  listItems('reasons', data.reasons);
+  byId('advice-part').hidden = data.plans.every((each) => each.advice.length === 0);
+  byId('advised').labels[0].hidden = data.plans[0].advice.length === 0;
+  byId('decision-part').hidden = data.furtherFixes === null;
+  byId('further-fixes').textContent = data.furtherFixes;
   byId('advised').onchange = () => {
     state.isAdvised = byId('advised').checked;
+    state.acceptsDuplicates &&= state.isAdvised;
+    simulate();
+  };
+  byId('accepted').onchange = () => {
+    state.acceptsDuplicates = byId('accepted').checked;
+    state.isAdvised ||= state.acceptsDuplicates;
     simulate();
   };
   for (const slider of data.sliders) {

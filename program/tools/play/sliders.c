@@ -50,12 +50,14 @@ static bool is_size(const struct range *range)
     return strcmp(range->key, KEY_BUFFER_SIZE) == 0;
 }
 
-static struct amounts list_amounts(const struct range *range, int64_t current, int64_t advised)
+static struct amounts list_amounts(const struct range *range, int64_t current,
+                                   const int64_t advised[PLAY_PLANS])
 {
     struct amounts amounts = {0};
 
     add_amount(&amounts, current);
-    add_amount(&amounts, advised);
+    add_amount(&amounts, advised[PLAY_ADVISED]);
+    add_amount(&amounts, advised[PLAY_WITH_DUPLICATES]);
     for (int64_t bytes = range->low; is_size(range) && bytes <= range->high; bytes *= 4) {
         add_amount(&amounts, bytes);
     }
@@ -68,20 +70,26 @@ static struct amounts list_amounts(const struct range *range, int64_t current, i
     return amounts;
 }
 
+static int64_t value_with(const struct advice *advice, const struct hazard_report *plan,
+                          const char *key)
+{
+    struct hazard_context context = advice->job.context;
+
+    context.applied = plan;
+    return hazard_value(&(struct hazard_check){.context = &context}, key).number;
+}
+
 static void add_slider(const struct advice *advice, const struct range *range,
                        struct play_page *page)
 {
-    const struct hazard_context *context = &advice->job.context;
-    const struct hazard_context planned = advice_context_with_plan(advice);
-
     // A template leaves no value to start from.
-    if (range->key == NULL || scenario_flink_is_later(context->config, range->key)) {
+    if (range->key == NULL || scenario_flink_is_later(advice->job.context.config, range->key)) {
         return;
     }
-    const int64_t current =
-        hazard_value(&(struct hazard_check){.context = context}, range->key).number;
-    const int64_t advised =
-        hazard_value(&(struct hazard_check){.context = &planned}, range->key).number;
+    const int64_t current = value_with(advice, NULL, range->key);
+    const int64_t advised[PLAY_PLANS] = {
+        value_with(advice, page->plans[PLAY_ADVISED], range->key),
+        value_with(advice, page->plans[PLAY_WITH_DUPLICATES], range->key)};
 
     if (current < 0) { // that turns the heartbeat timeout off
         return;
@@ -92,7 +100,6 @@ static void add_slider(const struct advice *advice, const struct range *range,
 
     slider->key = range->key;
     slider->name = range->name;
-    slider->is_linked = advise_links_timeout(&advice->proposal, &advice->plan, range->key);
     slider->n_steps = amounts.n;
     for (uint32_t i = 0; i < amounts.n; i++) {
         struct play_step *step = &slider->steps[i];
@@ -100,11 +107,16 @@ static void add_slider(const struct advice *advice, const struct range *range,
         (is_size(range) ? scenario_units_size_text : scenario_units_duration_text)(amounts.of[i],
                                                                                    step->text);
         slider->current = amounts.of[i] == current ? i : slider->current;
-        slider->advised = amounts.of[i] == advised ? i : slider->advised;
         advise_list_dependents(&advice->proposal, &(struct hazard_report){0}, range->key,
                                amounts.of[i], &step->dependents);
-        advise_list_dependents(&advice->proposal, &advice->plan, range->key, amounts.of[i],
-                               &step->advised_dependents);
+        for (enum play_plan p = 0; p < PLAY_PLANS; p++) {
+            slider->advised[p] = amounts.of[i] == advised[p] ? i : slider->advised[p];
+            advise_list_dependents(&advice->proposal, page->plans[p], range->key, amounts.of[i],
+                                   &step->advised_dependents[p]);
+        }
+    }
+    for (enum play_plan p = 0; p < PLAY_PLANS; p++) {
+        slider->is_linked[p] = advise_links_timeout(&advice->proposal, page->plans[p], range->key);
     }
 }
 
@@ -122,9 +134,12 @@ static int64_t find_shortest_pause_ns(const struct model_config *config)
 // The ranges end where Flink would reject a value, and no dependent option would make it fit.
 void play_find_sliders(const struct advice *advice, struct play_page *page)
 {
-    const struct hazard_context with_plan = advice_context_with_plan(advice);
+    struct hazard_context with_plan = advice->job.context;
     struct hazard_check current = {.context = &advice->job.context};
     struct hazard_check planned = {.context = &with_plan};
+
+    // That plan has the most options.
+    with_plan.applied = page->plans[PLAY_WITH_DUPLICATES];
     const int ha = hazard_ha(&planned);
     const int64_t longest_ns = 10 * NS_PER_MIN;
     const struct range ranges[] = {

@@ -14,7 +14,8 @@ enum { SOUND = HAZARD_NOTE + 1 }; // as a severity: the rule does not apply
 
 struct trial {
     const struct play_slider *slider;
-    bool is_advised; // the plans have the recommended fixes
+    bool is_advised; // the plans have the fixes of `plan`
+    enum play_plan plan;
     struct hazard_report plans[PLAY_STEPS_MAX];
     struct hazard_context contexts[PLAY_STEPS_MAX]; // of each step, with its plan
     struct hazard_finding findings[PLAY_STEPS_MAX]; // of the rule that is being tested
@@ -47,10 +48,12 @@ static void prepare(struct trial *trial, const struct play_page *page)
 
         trial->contexts[s] = *page->context;
         trial->contexts[s].applied = &trial->plans[s];
-        for (uint32_t i = 0; trial->is_advised && i < page->plan->n_findings; i++) {
-            hazard_report_add(&trial->plans[s], &page->plan->findings[i]);
+        for (uint32_t i = 0; trial->is_advised && i < page->plans[trial->plan]->n_findings; i++) {
+            hazard_report_add(&trial->plans[s], &page->plans[trial->plan]->findings[i]);
         }
-        set_dependents(trial, s, trial->is_advised ? &step->advised_dependents : &step->dependents);
+        set_dependents(trial, s,
+                       trial->is_advised ? &step->advised_dependents[trial->plan]
+                                         : &step->dependents);
         set_option(trial, s, trial->slider->key, step->text);
     }
 }
@@ -92,7 +95,7 @@ static void test_rule(struct trial *trial, const struct hazard *rule, struct uti
         const bool is_open = hazard_finding_is_open(finding);
 
         if (is_open || hazard_finding_is_always_shown(finding) ||
-            severities[s] < severities[trial->slider->advised]) {
+            severities[s] < severities[trial->slider->advised[trial->plan]]) {
             put_warning(json, s, rule, finding->severity, finding->message,
                         is_open && !rule->is_advice_only && hazard_is_simulated(rule));
         }
@@ -104,16 +107,18 @@ static int64_t value_at(const struct trial *trial, uint32_t step, const char *ke
     return hazard_value(&(struct hazard_check){.context = &trial->contexts[step]}, key).number;
 }
 
-static bool is_shortened_by_fix(const struct play_page *page, const struct play_slider *slider)
+static bool is_shortened_by_fix(const struct play_page *page, const struct trial *trial)
 {
-    const struct hazard_finding *tuning = hazard_report_find(page->plan, hazard_find("TUNING"));
+    const struct play_slider *slider = trial->slider;
+    const struct hazard_finding *tuning =
+        hazard_report_find(page->plans[trial->plan], hazard_find("TUNING"));
 
     for (uint32_t i = 0; tuning != NULL && i < tuning->fix.n_options; i++) {
         if (hazard_option_is(&tuning->fix.options[i], slider->key)) {
             return false;
         }
     }
-    return slider->current > slider->advised;
+    return slider->current > slider->advised[trial->plan];
 }
 
 // Three rules also judge a change, which no single configuration shows. A sweep avoids such values.
@@ -125,19 +130,20 @@ static void test_change(const struct play_page *page, const struct trial *trial,
     const struct hazard *timeouts = hazard_find("TIMEOUTS"), *heap = hazard_find("HEAP");
     const struct hazard *hang = hazard_find("FIRST-SECOND");
     const int64_t pause_ns = value_at(trial, step, KEY_MIN_PAUSE);
-    const int64_t advised_ns = value_at(trial, slider->advised, KEY_MIN_PAUSE);
+    const int64_t advised_ns = value_at(trial, slider->advised[trial->plan], KEY_MIN_PAUSE);
     struct util_text message = {0};
 
-    if (step < slider->advised && !hazard_is_suppressed(context, timeouts) &&
+    if (step < slider->advised[trial->plan] && !hazard_is_suppressed(context, timeouts) &&
         hazard_timeout_sides(slider->key).harmed_if_shorter == SCENARIO_FAILURE_PAUSED) {
         util_text_format(&message, "%s tolerates shorter pauses of a process than %s.",
-                         slider->steps[step].text, slider->steps[slider->advised].text);
+                         slider->steps[step].text,
+                         slider->steps[slider->advised[trial->plan]].text);
         put_warning(json, step, timeouts, timeouts->severity, util_text_string(&message), false);
-    } else if (step > slider->advised && strcmp(slider->key, KEY_FLUSH_INTERVAL) == 0 &&
-               trial->is_advised && is_shortened_by_fix(page, slider) &&
-               !hazard_is_suppressed(context, hang)) {
+    } else if (step > slider->advised[trial->plan] &&
+               strcmp(slider->key, KEY_FLUSH_INTERVAL) == 0 && trial->is_advised &&
+               is_shortened_by_fix(page, trial) && !hazard_is_suppressed(context, hang)) {
         util_text_format(&message, "An interval over %s makes that hang more likely.",
-                         slider->steps[slider->advised].text);
+                         slider->steps[slider->advised[trial->plan]].text);
         put_warning(json, step, hang, HAZARD_NOTE, util_text_string(&message), false);
     } else if (pause_ns < advised_ns && hazard_heap_fits(context, pause_ns) &&
                hazard_recovers(&(struct hazard_check){.context = context}) &&
@@ -152,13 +158,15 @@ static void test_change(const struct play_page *page, const struct trial *trial,
     util_text_release(&message);
 }
 
-static void put_warnings(const struct play_page *page, const struct play_slider *slider,
-                         bool is_advised, struct util_json *json)
+void play_warnings(const struct play_page *page, const struct play_slider *slider,
+                   const enum play_plan *plan, struct util_json *json)
 {
+    const bool is_advised = plan != NULL;
     struct trial *trial = util_calloc(1, sizeof(*trial));
 
     trial->slider = slider;
     trial->is_advised = is_advised;
+    trial->plan = is_advised ? *plan : PLAY_ADVISED;
     prepare(trial, page);
     util_json_put_array(json, is_advised ? "advisedWarnings" : "warnings");
     for (uint32_t i = 0, count = hazard_count(); i < count; i++) {
@@ -174,11 +182,4 @@ static void put_warnings(const struct play_page *page, const struct play_slider 
         hazard_report_release(&trial->plans[s]);
     }
     free(trial);
-}
-
-void play_warnings(const struct play_page *page, const struct play_slider *slider,
-                   struct util_json *json)
-{
-    put_warnings(page, slider, false, json);
-    put_warnings(page, slider, true, json);
 }

@@ -8,10 +8,10 @@
 #include "tools/play/page.h"
 #include "util/json.h"
 
-// Adds the members "warnings" and "advisedWarnings" to a slider's object: without the fixes and
-// with them. Each lists {"step", "rule", "severity", "title", "message", "isRechecked"}. The last
-// says that the page's simulator also tests the rule, with the values of all sliders.
+// Adds the member "advisedWarnings" for a plan to a slider's object, or "warnings" if `plan` is
+// NULL. It lists {"step", "rule", "severity", "title", "message", "isRechecked"}. The last says
+// that the page's simulator also tests the rule, with the values of all sliders.
 void play_warnings(const struct play_page *page, const struct play_slider *slider,
-                   struct util_json *json);
+                   const enum play_plan *plan, struct util_json *json);
 
 #endif

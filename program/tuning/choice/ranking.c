@@ -9,7 +9,7 @@
 #include "database/definition.h"
 #include "database/grid/review.h"
 #include "database/query.h"
-#include "experiment/design.h"
+#include "experiment/statistics/warnings.h"
 #include "loader/flink_keys.h"
 #include "util/allocate.h"
 #include "util/sort.h"
@@ -20,20 +20,26 @@
 
 // --- points as rows ------------------------------------------------------------------------------
 
-static struct choice_cell count_for_choice(const struct grid *grid, const struct grid_point *point)
+struct rating_cell ranking_sample(const struct grid *grid, const struct grid_point *point)
 {
-    const bool replays_history = point->faults.hits.runs > 0 && grid_has_own_faults(grid, point);
-    struct choice_cell cell = {0};
-    struct run_observation counted[2];
+    return (struct rating_cell){point->runs, point->n_runs,
+                                point->faults.hits.runs > 0 && grid_has_own_faults(grid, point)};
+}
 
-    for (uint32_t r = 0; r < point->n_runs; r++) {
-        const uint32_t n = experiment_counted_runs(&point->runs[r], replays_history, counted);
+static uint64_t accepted_causes_of(const struct grid *grid)
+{
+    return rating_with_duplicates(grid->accepted_causes, grid->accepts_duplicates);
+}
 
-        for (uint32_t i = 0; i < n; i++) {
-            choice_count(&cell, &counted[i], grid->accepts_duplicates);
-        }
-    }
-    return cell;
+struct rating ranking_rate(const struct ranking *t, const struct grid_point *baseline,
+                           const struct grid_point *candidate, unsigned measures)
+{
+    const struct rating_cell before = ranking_sample(t->grid, baseline);
+    const struct rating_cell after = ranking_sample(t->grid, candidate);
+    struct rating_terms terms = t->terms;
+
+    terms.measures = measures;
+    return rating_of_change(&before, &after, 1, terms);
 }
 
 // A pooled point has a part for each condition. Any other point is its only part.
@@ -50,7 +56,8 @@ static const struct grid_point *part_of(const struct grid_point *point, uint32_t
 bool ranking_has_bad_runs(const struct grid *grid, const struct grid_point *point)
 {
     for (uint32_t m = 0; m < count_parts(point); m++) {
-        if (count_for_choice(grid, part_of(point, m)).bad > 0) {
+        if (choice_cell_of(ranking_sample(grid, part_of(point, m)), accepted_causes_of(grid)).bad >
+            0) {
             return true;
         }
     }
@@ -63,7 +70,7 @@ struct choice_cell ranking_count(const struct grid_point *point)
 
     for (uint32_t m = 0; m < count_parts(point); m++) {
         for (uint32_t i = 0; i < part_of(point, m)->n_runs; i++) {
-            choice_count(&cell, &part_of(point, m)->runs[i], false);
+            choice_count(&cell, &part_of(point, m)->runs[i]);
         }
     }
     return cell;
@@ -90,9 +97,12 @@ static uint32_t count_steps(const struct grid *grid, const struct grid_point *po
 struct table {
     const struct grid *grid;
     const double *costs; // by point
+    uint64_t accepted_causes;
+    const bool *are_harmful; // by point; may be NULL
     uint32_t *points;    // of the rows
     struct choice_row *rows;
     struct choice_cell *cells;
+    bool *has_silent_runs; // the current point, by cell
     uint32_t n_rows, n_cells, current;
 };
 
@@ -126,8 +136,10 @@ static void fill_row(struct table *table, uint32_t index, uint32_t current, doub
 
     *row = (struct choice_row){.cells = cells, .cost = cost};
     for (uint32_t m = 0; m < table->n_cells; m++) {
-        cells[m] = count_for_choice(grid, part_of(point, m));
+        cells[m] = choice_cell_of(ranking_sample(grid, part_of(point, m)), table->accepted_causes);
         if (current != GRID_NONE) {
+            // A sweep does not read from the options whether the job can repeat rows today.
+            row->risks_output |= cells[m].silent > 0 && !table->has_silent_runs[m];
             row->slowdown = fmax(row->slowdown, grid_slowdown(part_of(&grid->points[current], m),
                                                               part_of(point, m)));
         }
@@ -150,6 +162,12 @@ static void make_table(struct table *table, uint32_t current)
     util_sort(table->points, table->n_rows, sizeof(*table->points), is_preferred, table);
     table->rows = util_calloc((size_t)table->n_rows + 1, sizeof(*table->rows));
     table->cells = util_calloc((size_t)table->n_rows * table->n_cells + 1, sizeof(*table->cells));
+    table->has_silent_runs = util_calloc((size_t)table->n_cells + 1, sizeof(bool));
+    for (uint32_t m = 0; current != GRID_NONE && m < table->n_cells; m++) {
+        const struct rating_cell own = ranking_sample(grid, part_of(&grid->points[current], m));
+
+        table->has_silent_runs[m] = choice_cell_of(own, table->accepted_causes).silent > 0;
+    }
     for (uint32_t i = 0; i < table->n_rows; i++) {
         fill_row(table, i, current, costs[table->points[i]]);
     }
@@ -159,12 +177,14 @@ static uint32_t choose_row(struct table *table, struct ranking_row *rows)
 {
     for (uint32_t i = 0; i < table->n_rows; i++) {
         struct choice_row *row = &table->rows[i];
+        const uint32_t point = table->points[i];
 
         if (!isnan(row->cost)) {
-            rows[table->points[i]].rule =
-                ranking_rejecting_rule(table->grid, &table->grid->points[table->points[i]]);
-            row->is_candidate = rows[table->points[i]].rule == NULL;
-            row->step = CHOICE_REJECTED;
+            const bool is_harmful = table->are_harmful != NULL && table->are_harmful[point];
+
+            rows[point].rule = ranking_rejecting_rule(table->grid, &table->grid->points[point]);
+            row->is_candidate = rows[point].rule == NULL && !is_harmful;
+            row->step = rows[point].rule != NULL ? CHOICE_REJECTED : CHOICE_HARMFUL_TUNING;
         }
     }
     return choose_for_all(table->rows, table->n_rows, table->n_cells, table->current);
@@ -192,11 +212,13 @@ static const struct grid_point *find_unchecked(const struct table *table)
     return point != NULL && point->pending ? point : NULL;
 }
 
-int ranking_choose(const struct grid *grid, uint32_t current, const double *costs,
-                   struct ranking_row *rows, uint32_t *best)
+// `table` has only what it is made from.
+static int choose_point(struct table table, uint32_t current, struct ranking_row *rows,
+                        uint32_t *best)
 {
-    struct table table = {.grid = grid, .costs = costs, .current = CHOICE_NONE};
+    const struct grid *grid = table.grid;
 
+    table.current = CHOICE_NONE;
     ranking_flag_current(grid);
     current = current != GRID_NONE && grid->points[current].n_runs > 0 ? current : GRID_NONE;
     make_table(&table, current);
@@ -215,7 +237,57 @@ int ranking_choose(const struct grid *grid, uint32_t current, const double *cost
     free(table.points);
     free(table.rows);
     free(table.cells);
+    free(table.has_silent_runs);
     return grid->queries->code;
+}
+
+int ranking_choose(const struct grid *grid, uint32_t current, const double *costs,
+                   struct ranking_row *rows, uint32_t *best)
+{
+    const struct table table = {
+        .grid = grid, .costs = costs, .accepted_causes = accepted_causes_of(grid)};
+
+    return choose_point(table, current, rows, best);
+}
+
+static bool only_costs(const struct ranking *t, const struct grid_point *point)
+{
+    const struct grid_point *fixed = &t->grid->points[t->grid->fixed];
+
+    for (uint32_t m = 0; m < count_parts(point); m++) {
+        const struct rating rating =
+            ranking_rate(t, part_of(fixed, m), part_of(point, m), RATING_WITHOUT_IO);
+
+        if (rating_only_costs(&rating)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Less I/O does not pay for clearly more lost work or delay than with the current values, unless a
+// rule rejects those.
+static int choose_by_own_costs(const struct ranking *t, uint32_t current, const double *costs,
+                               struct ranking_row *rows, uint32_t *best)
+{
+    const struct grid *grid = t->grid;
+    bool *are_harmful = util_calloc((size_t)grid->n_points + 1, sizeof(*are_harmful));
+
+    ranking_flag_current(grid);
+    const bool can_stay = grid->fixed != GRID_NONE && grid->points[grid->fixed].n_runs > 0 &&
+                          ranking_rejecting_rule(grid, &grid->points[grid->fixed]) == NULL;
+
+    for (uint32_t i = 0; can_stay && i < grid->n_points; i++) {
+        are_harmful[i] = i != grid->fixed && !isnan(costs[i]) && only_costs(t, &grid->points[i]);
+    }
+    const struct table table = {.grid = grid,
+                                .costs = costs,
+                                .accepted_causes = t->terms.accepted_causes,
+                                .are_harmful = are_harmful};
+    const int code = choose_point(table, current, rows, best);
+
+    free(are_harmful);
+    return code;
 }
 
 // --- the cost ------------------------------------------------------------------------------------
@@ -262,7 +334,7 @@ bool ranking_varies_log(const struct grid *grid)
     return varies(grid, LOG_SETTING);
 }
 
-bool ranking_compares_durations(const struct grid *grid)
+static bool compares_durations(const struct grid *grid)
 {
     const bool can_differ = !grid->has_earlier_rule && varies(grid, OTHER_SETTING);
     const struct grid_point *first = NULL;
@@ -288,6 +360,35 @@ bool ranking_compares_durations(const struct grid *grid)
         first = first != NULL ? first : point;
     }
     return false;
+}
+
+// Duplicates are accepted to keep a job running, which the settings of its log need no consent for.
+// So these get the same values whether or not the owner accepts duplicates.
+static struct rating_terms find_terms(const struct grid *grid)
+{
+    const bool accepts = grid->accepts_duplicates && varies(grid, OTHER_SETTING);
+
+    return (struct rating_terms){.accepted_causes =
+                                     rating_with_duplicates(grid->accepted_causes, accepts),
+                                 .compares_durations = compares_durations(grid)};
+}
+
+struct ranking ranking_begin(const struct grid *grid, struct ranking_row *rows)
+{
+    struct ranking t = {.grid = grid,
+                        .rows = rows,
+                        .terms = find_terms(grid),
+                        .gap = RANKING_INCOMPLETE,
+                        .runs_needed = STATS_FEW_RUNS,
+                        .best = GRID_NONE,
+                        .recommended = GRID_NONE,
+                        .center = grid->least_lost_work};
+
+    for (uint32_t a = 0; a < GRID_AXES_MAX; a++) {
+        t.centers[a] = GRID_NONE;
+        t.winners[a] = GRID_NONE;
+    }
+    return t;
 }
 
 struct measure {
@@ -335,7 +436,7 @@ static void find_least_durations(const struct grid *grid, double *least_ns)
 static double *list_costs(const struct ranking *t, uint32_t axis)
 {
     const struct grid *grid = t->grid;
-    const bool is_duration = ranking_compares_durations(grid);
+    const bool is_duration = t->terms.compares_durations;
     const struct measure measure = {
         .metric = is_duration                      ? GRID_MAKESPAN
                   : acts_only_on_delay(grid, axis) ? GRID_DELAY
@@ -364,7 +465,7 @@ static void choose_along(struct ranking *t, uint32_t axis, uint32_t current)
 {
     double *costs = list_costs(t, axis);
 
-    ranking_choose(t->grid, current, costs, t->rows, &t->best);
+    choose_by_own_costs(t, current, costs, t->rows, &t->best);
     free(costs);
 }
 
@@ -418,7 +519,7 @@ uint32_t ranking_rank(const struct ranking *t, uint32_t *points, uint32_t n_max)
         for (uint32_t i = 0; i < grid->n_points; i++) {
             costs[i] = has_changes_of(grid, i, next) ? (double)NAN : costs[i];
         }
-        if (n == n_max || ranking_choose(grid, grid->fixed, costs, rows, &next) != SQLITE_OK) {
+        if (n == n_max || choose_by_own_costs(t, grid->fixed, costs, rows, &next) != SQLITE_OK) {
             break;
         }
     }
@@ -483,8 +584,7 @@ static enum ranking_gap check_runs(const struct ranking *t)
         return RANKING_FEW_HITS;
     }
     // A lost TaskManager causes no failover, so it counts by its lost work.
-    return t->grid->n_failover_runs > 0 || t->grid->n_causes > 0 ||
-                   ranking_compares_durations(t->grid)
+    return t->grid->n_failover_runs > 0 || t->grid->n_causes > 0 || t->terms.compares_durations
                ? RANKING_NO_GAP
                : RANKING_NO_FAILURE;
 }

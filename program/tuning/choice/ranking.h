@@ -36,6 +36,9 @@ struct ranking_row {
 struct ranking {
     const struct grid *grid;  // borrowed; points are indices in it
     struct ranking_row *rows; // by point; in a stepwise sweep, from the last step that had it
+    // By which its points are compared. Whole durations are, if a setting other than those of the
+    // event log changes the duration without a failure, or belongs to speculative execution.
+    struct rating_terms terms;
     enum ranking_status status;
     enum ranking_gap gap;
     uint32_t runs_needed;              // by each point, for a recommendation
@@ -48,7 +51,10 @@ struct ranking {
     struct grid_setup setup;           // of `center`
 };
 
-// Chooses the point of a condition that has runs. The caller has set `grid` and `rows`.
+// Returns an undecided ranking of a grid. `rows` has a zeroed entry for each point, and is
+// borrowed.
+struct ranking ranking_begin(const struct grid *grid, struct ranking_row *rows);
+// Chooses the point of a condition that has runs.
 void ranking_decide(struct ranking *ranking);
 // Completes a trade-off whose `best` and `gap` the caller has set.
 // Without a best point, the tables vary around `nearest`, unless that is GRID_NONE.
@@ -66,10 +72,6 @@ int ranking_choose(const struct grid *grid, uint32_t current, const double *cost
 
 // Whether a setting of the event log has several values.
 bool ranking_varies_log(const struct grid *grid);
-// Whether a setting other than those of the event log changes the duration without a failure, or
-// belongs to speculative execution. Each point measures its delay from its own duration, so only
-// whole durations can then be compared.
-bool ranking_compares_durations(const struct grid *grid);
 // Whether runs are missing without which nothing may be recommended.
 bool ranking_is_incomplete(const struct grid *grid);
 // The point whose runs show how often a history is met.
@@ -82,7 +84,12 @@ bool ranking_is_in_table(const struct ranking *ranking, uint32_t axis, uint32_t 
 bool ranking_has_bad_runs(const struct grid *grid, const struct grid_point *point);
 // Counts the failed runs and the wrong output of a point, whatever the user accepts.
 struct choice_cell ranking_count(const struct grid_point *point);
-// The change of a metric from one point to another.
+// The runs of a point, as they are rated.
+struct rating_cell ranking_sample(const struct grid *grid, const struct grid_point *point);
+// Rates some measures of the change from one point to another, by the terms of a ranking.
+struct rating ranking_rate(const struct ranking *ranking, const struct grid_point *baseline,
+                           const struct grid_point *candidate, unsigned measures);
+// The size of the change in a metric, with its interval.
 struct claim ranking_compare(const struct grid_point *baseline, const struct grid_point *candidate,
                              enum grid_metric metric);
 // Judges a difference that the caller has computed from the runs of two points.

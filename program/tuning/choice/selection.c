@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "experiment/statistics/warnings.h"
 #include "tuning/choice/front.h"
 #include "util/allocate.h"
 
@@ -24,23 +23,6 @@ static bool varies_a_setting(const struct grid *grid)
     return false;
 }
 
-static struct ranking undecided(const struct grid *grid, struct ranking_row *rows)
-{
-    struct ranking t = {.grid = grid,
-                        .rows = rows,
-                        .gap = RANKING_INCOMPLETE,
-                        .runs_needed = STATS_FEW_RUNS,
-                        .best = GRID_NONE,
-                        .recommended = GRID_NONE,
-                        .center = grid->least_lost_work};
-
-    for (uint32_t a = 0; a < GRID_AXES_MAX; a++) {
-        t.centers[a] = GRID_NONE;
-        t.winners[a] = GRID_NONE;
-    }
-    return t;
-}
-
 static void begin(struct selection *selection, const struct grid *grid)
 {
     *selection = (struct selection){
@@ -55,7 +37,7 @@ static void begin(struct selection *selection, const struct grid *grid)
     for (uint32_t c = 0, n = 0; c < grid->n_conditions; n += grid->conditions[c++].n_points) {
         const struct grid_condition *condition = &grid->conditions[c];
 
-        selection->rankings[c] = undecided(condition->grid, selection->rows + n);
+        selection->rankings[c] = ranking_begin(condition->grid, selection->rows + n);
         if (selection_has_runs(selection, c)) {
             selection->n_with_runs++;
             selection->shown =
@@ -180,7 +162,7 @@ static void find_common(struct selection *selection)
 
     grid_pool(pooled, grid, is_pooled);
     if (pooled->n_points > 0) {
-        struct ranking t = undecided(pooled, util_calloc(pooled->n_points, sizeof(*t.rows)));
+        struct ranking t = ranking_begin(pooled, util_calloc(pooled->n_points, sizeof(*t.rows)));
 
         ranking_decide(&t);
         selection->common = t.recommended;
@@ -205,13 +187,14 @@ bool selection_has_advice(const struct selection *selection)
 // The advice has made runs of its own, so those of the sweep need not suffice.
 static void adopt_advice(struct ranking *t, const struct sweep_advice *advice)
 {
-    // While the user must decide, the advice's point is only one of two choices.
-    const bool has_point = advice->point != NULL && advice->status != RANKING_NONE;
+    t->gap = t->gap == RANKING_FEW_RUNS ? RANKING_NO_GAP : t->gap;
+    // A sweep that chooses no value has not tested the advice's point against its others.
+    const bool has_point =
+        advice->point != NULL && advice->status != RANKING_NONE && t->gap == RANKING_NO_GAP;
 
     t->status = advice->status;
     t->recommended = GRID_NONE;
     t->fails_sweep = false;
-    t->gap = t->gap == RANKING_FEW_RUNS ? RANKING_NO_GAP : t->gap;
     for (uint32_t i = 0; has_point && i < t->grid->n_points; i++) {
         if (strcmp(t->grid->points[i].stored_label, advice->point) == 0) {
             t->recommended = i;

@@ -38,7 +38,7 @@ static bool choose_centers(struct sweep_runner *runner, uint32_t step, struct se
     int code = grid_read_alone(&grid, &runner->database, runner->plan.sweep_id);
     for (uint32_t c = 0; code == SQLITE_OK && c < grid.n_conditions; c++) {
         const struct grid *part = grid.conditions[c].grid;
-        struct ranking t = {.grid = part, .rows = util_calloc(part->n_points, sizeof(*t.rows))};
+        struct ranking t = ranking_begin(part, util_calloc(part->n_points, sizeof(*t.rows)));
 
         code = ranking_follow_steps(&t, step + 1);
         uint32_t point = point_of(runner, part, t.best);

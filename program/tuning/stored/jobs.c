@@ -198,7 +198,7 @@ static char *find_scenario(const struct grid *grid, const char *stored)
     return path;
 }
 
-static bool has_changed(const struct grid *grid, sqlite3_stmt *row, const char *today)
+static void compare_job(struct grid *grid, sqlite3_stmt *row, const char *today)
 {
     char *path = find_scenario(grid, database_column_text(row, 1));
     struct hazard_overrides sets = {0};
@@ -206,12 +206,13 @@ static bool has_changed(const struct grid *grid, sqlite3_stmt *row, const char *
 
     read_sets(grid, database_column_text(row, 0), &sets);
     const struct job job = {path, sets.sets, sets.n_sets, today};
-    const bool differs = path != NULL && (!identify_files(&job, identity) ||
-                                          strcmp(identity, database_column_text(row, 2)) != 0);
+
+    grid->lacks_job |= path == NULL;
+    grid->has_changed_job = path != NULL && (!identify_files(&job, identity) ||
+                                             strcmp(identity, database_column_text(row, 2)) != 0);
 
     hazard_overrides_release(&sets);
     free(path);
-    return differs;
 }
 
 int sweep_jobs_compare(struct grid *grid, const char *today)
@@ -225,9 +226,14 @@ int sweep_jobs_compare(struct grid *grid, const char *today)
         "coalesce(" DATABASE_SWEEP_PARENT_SQL ", name) FROM sweep WHERE sweep_key = ?)",
         grid->key);
 
+    bool has_jobs = false;
+
     (void)snprintf(grid->today, sizeof(grid->today), "%s", today);
     while (!grid->has_changed_job && database_statement_row(&s)) {
-        grid->has_changed_job = has_changed(grid, s.statement, today);
+        has_jobs = true;
+        compare_job(grid, s.statement, today);
     }
+    // A job from a pipe or a URL is not listed.
+    grid->lacks_job |= !has_jobs && grid->is_sweep && !grid->has_earlier_rule;
     return database_statement_release(&s);
 }

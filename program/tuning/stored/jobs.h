@@ -19,7 +19,7 @@ struct sweep_jobs { // starts zeroed; `list` is to be released
 void sweep_jobs_identify(struct sweep_jobs *jobs, struct scenario_sweep *sweep);
 // Loads the jobs of a stored sweep as they are `today`, and sets `has_changed_job`. A job that no
 // longer loads has changed. One whose scenario file is missing has not, because a database is often
-// read elsewhere. Returns a SQLite code.
+// read elsewhere; that sets `lacks_job`. Returns a SQLite code.
 int sweep_jobs_compare(struct grid *grid, const char *today);
 
 #endif

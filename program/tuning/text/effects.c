@@ -92,19 +92,22 @@ static double width_of(const struct span *span)
 
 // --- the largest effect --------------------------------------------------------------------------
 
-// Without common seeds there are no pairs, and the intervals of the means must be apart.
-static bool is_clear(const struct span *span)
+static bool is_clear(const struct selection *selection, const struct span *span)
 {
-    if (span->metric == BAD_RUNS) {
-        return true; // the sentence has the counts
-    }
-    const struct run_spread *low = &span->low->all[span->metric];
-    const struct run_spread *high = &span->high->all[span->metric];
-    const struct claim claim = ranking_compare(span->low, span->high, span->metric);
+    static const enum rating_measure measures[GRID_METRICS] = {[GRID_LOST_WORK] = RATING_LOST_WORK,
+                                                               [GRID_DELAY] = RATING_DELAY,
+                                                               [GRID_MAKESPAN] = RATING_DURATION,
+                                                               [GRID_BYTES] = RATING_BYTES,
+                                                               [GRID_REQUESTS] = RATING_REQUESTS};
+    struct ranking t = selection->rankings[selection->shown];
 
-    return claim.state == CLAIM_UNKNOWN
-               ? low->high_95 < high->low_95 && width_of(span) >= STATS_CLEAR_SHARE * low->mean
-               : claim_is_clear(&claim);
+    // The sentence counts accepted wrong output too.
+    t.terms.accepted_causes = 0;
+    const struct rating rating = ranking_rate(&t, span->low, span->high, 0);
+
+    return span->metric == BAD_RUNS
+               ? rating_is_clear(&rating, RATING_FAILED) || rating_is_clear(&rating, RATING_WRONG)
+               : rating_is_clear(&rating, measures[span->metric]);
 }
 
 static struct span span_axis(const struct selection *selection, uint32_t axis,
@@ -130,7 +133,7 @@ static uint32_t find_widest(const struct selection *selection, enum grid_metric 
         const struct span span = span_axis(selection, a, metric);
 
         n_axes += span.n_points > 1;
-        if (width_of(&span) > width_of(widest) && is_clear(&span)) {
+        if (width_of(&span) > width_of(widest) && is_clear(selection, &span)) {
             *widest = span;
         }
     }
@@ -170,8 +173,7 @@ static const struct {
 // Where whole durations are compared, they come first, and the delays say nothing.
 static bool is_compared(const struct selection *selection, size_t effect)
 {
-    const bool has_durations =
-        ranking_compares_durations(selection->rankings[selection->shown].grid);
+    const bool has_durations = selection->rankings[selection->shown].terms.compares_durations;
 
     return effects[effect].metric != (has_durations ? GRID_DELAY : GRID_MAKESPAN);
 }
@@ -234,7 +236,7 @@ static void describe_other_axis(const struct selection *selection, uint32_t axis
         const bool is_io = span.metric == GRID_BYTES || span.metric == GRID_REQUESTS;
 
         if (!is_named[is_io] && is_compared(selection, i) && width_of(&span) > 0 &&
-            is_clear(&span)) {
+            is_clear(selection, &span)) {
             util_shown(text, is_named[0] ? "" : grid_axis_title(&span.grid->axes[axis]));
             util_text_add(text, is_named[0] ? ", and " : " changes ");
             describe_span(selection, &span, effects[i].name, text);
@@ -303,7 +305,7 @@ void selection_add_other_effects(const struct selection *selection, struct docum
         }
     }
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Effect", &text);
-    if (selection->n_with_runs == 1 && !ranking_compares_durations(t->grid)) {
+    if (selection->n_with_runs == 1 && !t->terms.compares_durations) {
         describe_balance(t, &text);
     }
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Balance", &text);
@@ -335,7 +337,7 @@ enum axis_effect ranking_axis_effect(const struct ranking *t, uint32_t axis)
     // A few runs can agree by chance.
     if (t->gap == RANKING_INCOMPLETE || t->gap == RANKING_FEW_RUNS || t->gap == RANKING_FEW_HITS ||
         !is_flat(t, axis, GRID_LOST_WORK) || !is_flat(t, axis, GRID_DELAY) ||
-        (ranking_compares_durations(t->grid) && !is_flat(t, axis, GRID_MAKESPAN))) {
+        (t->terms.compares_durations && !is_flat(t, axis, GRID_MAKESPAN))) {
         return AXIS_MATTERS;
     }
     return is_flat(t, axis, GRID_BYTES) && is_flat(t, axis, GRID_REQUESTS) ? AXIS_FLAT

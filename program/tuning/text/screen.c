@@ -402,6 +402,10 @@ static void add_result(const struct selection *selection, struct document *docum
             util_text_format(&text, " Risk: %s.", run_judgement_first(result, RUN_WARNING));
         }
     }
+    if (grid->lacks_job && !grid->has_changed_job) {
+        util_text_add(&text, " The job's files were not found, so Recoup could not check whether "
+                             "they have changed since.");
+    }
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Result", &text);
 }
 

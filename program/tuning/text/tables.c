@@ -649,7 +649,7 @@ bool selection_has_no_faults(const struct selection *selection)
 
 bool selection_shows_durations(const struct selection *selection, const struct ranking *t)
 {
-    return ranking_compares_durations(t->grid) || selection_has_no_faults(selection);
+    return t->terms.compares_durations || selection_has_no_faults(selection);
 }
 
 // `t` describes the runs, and `is_compared` says whether the rows are its points.

@@ -18,7 +18,7 @@
 static void describe_gain(const struct selection *selection, struct util_text *text)
 {
     const struct ranking *t = &selection->rankings[selection->shown];
-    const bool has_durations = ranking_compares_durations(t->grid);
+    const bool has_durations = t->terms.compares_durations;
     const enum grid_metric metrics[] = {has_durations ? GRID_MAKESPAN : GRID_LOST_WORK,
                                         has_durations ? GRID_LOST_WORK : GRID_DELAY, GRID_BYTES};
     const char *const names[] = {has_durations ? "duration" : "lost work",

@@ -94,7 +94,6 @@ def check_figures(user, sets, cells):
 def check_output(written, cells):
     before, after = ([each[name]['finished_wrong'] / each[name]['runs'] for name in WORDS]
                      for each in (written, cells))
-    assert any(before) or not any(after), 'adds the first wrong output'
     assert max(b - a for a, b in zip(before, after, strict=True)) <= 0.0501, 'adds wrong output'
 
 

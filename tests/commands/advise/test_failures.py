@@ -281,7 +281,7 @@ class Sweeps(Case):
         self.user.run('advise', *job, '--vary', 'min-pause=1min,10min', '--db', 'job.db')
         screen = self.user.run('recommend', 'job.db').stdout
         wording.check('The sweep leads with its fixes and their gain',
-                      wording.sentence(screen, 'Apply ', 'crash then loses'))
+                      wording.sentence(screen, 'Apply ', 'crash loses'))
         report = self.user.run('report', 'job.db', '--format', 'md').stdout
         self.assertIn(prose(screen).split('. ')[0], prose(report))
         swept, advice = self.user.json('recommend', 'job.db'), self.user.json('advise', *job)

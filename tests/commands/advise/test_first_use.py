@@ -100,7 +100,7 @@ class OwnJobs(Case):
             usual, other = (self.user.run('advise', *job, *more).stdout
                             for more in ((), ('--seed', 4, '--runs', 20)))
             self.assertNotEqual(other, usual)
-            measured = 'min-pause: .*|#.*(instead of|stop here).*'
+            measured = r'min-pause: .*|(?s:# Step .*?(?=\n# (Keeps|Lets|Fits|Reruns|The best)))'
             self.assertEqual(*(re.sub(measured, '', '\n'.join(plan))
                                for plan in map(plan_of, (usual, other))))
             self.assertIn('min-pause', str(plan_of(usual)))

@@ -34,6 +34,8 @@ state.checkpoints.dir: s3://lake/checkpoints
 """
 JOB_ID = '$internal.pipeline.job-id'
 ID = 'ab' * 16
+# The tables of these scripts are unknown, which would hold high availability back too.
+ANY_SINK = '\n-- recoup: allow SINK-TWICE until 2099-01-01, they upsert\n'
 TWO_INSERTS = 'INSERT INTO a SELECT * FROM s;\nINSERT INTO b SELECT * FROM a;\n'
 ADAPTIVE = """version: 1
 name: job
@@ -185,7 +187,7 @@ class SeveralJobs(Advising):
                 (f'EXECUTE STATEMENT SET BEGIN {insert} {insert} END;', False),
                 (f'begin statement set; {insert} {insert} end;', False),
                 (f'{insert} -- {insert}\n/* {insert} */', False)]:
-            self.user.write('steps.sql', text)
+            self.user.write('steps.sql', text + ANY_SINK)
             self.assertEqual(HA_TYPE not in self.options('app.yaml', '--overlay', 'steps.sql'),
                              is_held, text)
 
@@ -200,7 +202,7 @@ class SeveralJobs(Advising):
 
     def test_other_limits_do_not_hold_high_availability_back(self):
         key = 'execution.submit-failed-job-on-application-error'
-        self.user.write('steps.sql', TWO_INSERTS)
+        self.user.write('steps.sql', TWO_INSERTS + ANY_SINK)
         for text in (DEPLOYMENT, deployment({}, 'v2_3'), deployment({key: 'false'}, 'v2_3'),
                      APPLICATION + lines({JOB_ID: ID})):
             self.user.write('app.yaml', text)
@@ -343,7 +345,7 @@ class Checked(Advising):
         screen = self.user.run('advise', 'job.yaml', '--config', 'config.yaml', '--no-tune',
                                '--write').stdout
         self.assertRegex(unwrapped(wording.opening(screen)),
-                         r'of the runs finish with wrong output.*SINK-TWICE')
+                         r'of the runs still finish with duplicate rows.*SINK-TWICE')
 
 
 if __name__ == '__main__':

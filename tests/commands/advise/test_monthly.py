@@ -151,7 +151,7 @@ class Monthly(unittest.TestCase):
         self.assertLessEqual(max(map(len, table.splitlines())), 80)
 
     def test_the_price_does_not_depend_on_the_seed(self):
-        words = self.advise_hourly(24)
+        words = (*self.advise_hourly(24), '--accept', 'SINK-TWICE')
         answers = [self.user.json(*words, '--seed', seed) for seed in range(1, 6)]
         durations = [[advice['no_failure'][case]['means']['makespan_ns']
                       for case in ('today', 'with_lines')] for advice in answers]

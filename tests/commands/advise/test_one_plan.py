@@ -103,8 +103,8 @@ class OnePlan(Case):
         name = self.user.write('config.yaml', formats.flat(SAFE))
         for title in 'null', 'true', '1e3':
             self.user.write('job.yaml', JOB.replace('name: job', f'name: "{title}"'))
-            screen = self.user.run('advise', 'job.yaml', '--config', name, '--runs', 2).stdout
-            self.assertRegex(screen, f'Today, {title} (mostly )?fails')
+            advice = self.user.json('advise', 'job.yaml', '--config', name, '--runs', 2)
+            self.assertEqual((advice['job'], advice['tuned']), (title, True))
 
 
 class Costs(Case):

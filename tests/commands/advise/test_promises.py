@@ -104,8 +104,7 @@ class Consent(Advising):
         advice, screen = self.user.json(*ADVISE), self.text()
         self.assertEqual((advice['status'], options(advice)),
                          ('change', {'pekko.ask.timeout': '40 s'}))
-        self.assertRegex(screen, r'TaskManager loss +100% / 0% / 100% +0% / (\d\d%) / 0% '
-                                 r'+\d\d% / 0% / \d\d%\n')
+        self.assertRegex(screen, r'TaskManager loss +100% -> 0% +0% -> \d\d%\n')
         self.assertIn('A rerun repeats the rows', unwrapped(screen))
 
     def test_a_comment_names_what_the_choice_trades(self):
@@ -166,7 +165,7 @@ class Consent(Advising):
         for name, sink in ('alerts', 'kafka'), ('plain', None):
             self.user.write(f'jobs/{name}.yaml', job(sink=sink, name=name, config=None))
         screen = self.user.run('advise', '--jobs=jobs', '--config=config.yaml').stdout
-        most = int(re.search(r'Up to (\d+)% of the runs of alerts.yaml', unwrapped(screen))[1])
+        most = int(re.search(r'(\d+)% of the runs of alerts.yaml', unwrapped(screen))[1])
         wrong, runs = re.search(r'(?m)^alerts.yaml +\d+ of \d+ +(\d+) of (\d+)', screen).groups()
         self.assertGreaterEqual(most, 75 * int(wrong) / int(runs))
         self.assertRegex(screen, r'(?m)^plain.yaml +\d+ of \d+ +0 of ')
@@ -180,7 +179,8 @@ class Consent(Advising):
                    'faults: [{at: {trace: rare.csv, column: time}, kill: taskmanager}]')
         self.user.write('jobs/job.yaml', job(history, config=None))
         screen = self.user.run('advise', '--jobs=jobs', '--config=config.yaml').stdout
-        per_hit = re.search(r'A hit (?:then )?costs about ([\d.]+) min', unwrapped(screen))[1]
+        per_hit = re.search(r'A hit by the history (?:then )?costs about ([\d.]+) min',
+                            unwrapped(screen))[1]
         shown = re.search(r'(?m)^Hit by the history .* ([\d.]+)$', screen)[1]
         self.assertAlmostEqual(float(shown), float(per_hit), delta=0.1)
 

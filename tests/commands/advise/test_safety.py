@@ -326,7 +326,7 @@ cluster: {workers: 2, slots: 2}
     def test_an_option_that_is_held_back_is_not_suggested(self):
         for words, count in ((), 0), (('--accept', 'SINK-TWICE'), 1):
             screen = self.user.run('advise', 'sink.yaml', '--no-tune', *words).stdout
-            self.assertEqual(screen.count('tolerate-suspended-connections'), count, screen)
+            self.assertEqual(screen.count('restart-strategy.type'), count, screen)
 
 
 if __name__ == '__main__':

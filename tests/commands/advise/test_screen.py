@@ -45,7 +45,9 @@ job:
     def screen(self, *arguments):
         screen = self.user.run(*arguments).stdout
         if '--verbose' not in arguments:
-            self.assertLessEqual(max(map(len, screen.splitlines())), 80, screen)
+            # A comment for a rule must stay on one line.
+            lines = [line for line in screen.splitlines() if not line.startswith('# recoup:')]
+            self.assertLessEqual(max(map(len, lines)), 80, screen)
         return screen
 
     def append(self, name, text):
@@ -76,15 +78,16 @@ class Decide(Case):
         screen = self.screen(*ADVISE)
         self.assertIn(f"\n  {result['decide']['accept_command']}\n", screen)
         self.assertIn(result['decide']['keep_comments'], screen)
-        self.assertEqual(self.cells(screen, 'JobManager crash')[1], '100% / 0% / 100%')
+        self.assertEqual(self.cells(screen, 'JobManager crash')[1], '100%')
+        self.assertRegex(screen, r'(?m)^JobManager crash +100% -> 0% +0% -> \d\d%$')
         wording.check('Decide names the question, and the failures that end the job today',
-                      wording.sentence(screen, 'Decide whether', 'Today,'))
+                      wording.sentence(screen, 'Your decision', 'would fail', 'alert'))
 
     def test_a_sweep_recommends_neither_choice(self):
         self.start('kafka', {'pekko.ask.timeout': '40 s'})
         screen = self.user.run('advise', 'job.yaml', '--vary=min-pause=10s', '--runs=10',
                                '--db=job.db').stdout
-        self.assertIn('Decide whether', screen)
+        self.assertIn('Your decision', screen)
         self.assertNotIn('recommended', screen)
         self.assertEqual(self.user.sql('job.db', 'SELECT DISTINCT status, is_recommended'
                                                  ' FROM v_setting'), [('none', 0)])
@@ -146,7 +149,7 @@ class Decide(Case):
     def test_a_job_without_a_sink_gets_its_fixes(self):
         self.start(None, {})
         self.assertIsNone(self.user.json(*ADVISE)['decide'])
-        self.assertNotIn('Finished wrong', self.screen(*ADVISE))
+        self.assertNotIn('Duplicates', self.screen(*ADVISE))
 
 
 class Failures(Case):
@@ -155,7 +158,7 @@ class Failures(Case):
         words = (*ADVISE, '--accept', 'SINK-TWICE')
         screen = self.screen(*words)
         wording.check('The answer names the failures that end the job, and the silent duplicates',
-                      wording.sentence(screen, 'Today,', 'finish with wrong', 'unnoticed'))
+                      wording.sentence(screen, 'then fail', 'already do'))
         self.assertEqual(self.cells(screen, 'TaskManager loss')[1], '100% -> 0%')
         self.assertIn('primary key', unwrapped(self.screen(*ADVISE)))
         for rule in {line['rule'] for line in self.user.json(*words)['lines']}:

@@ -88,7 +88,8 @@ class Sinks(Case):
         self.assertGreater(before['wrong_output'], RUNS // 10)
         self.assertLessEqual(after['wrong_output'], before['wrong_output'] + RUNS // 100)
         screen = self.user.run('advise', 'job.yaml', *accept).stdout
-        self.assertRegex(unwrapped(wording.opening(screen)), 'with wrong output.*SINK-TWICE')
+        self.assertRegex(unwrapped(wording.opening(screen)),
+                         'finish with duplicate rows instead of 0%')
         swept = self.sweep('job.yaml', *accept)[1]
         self.assertEqual(pasted(swept), pasted(advice))
         # The second advice reads the runs that the first has stored.
@@ -99,8 +100,9 @@ class Sinks(Case):
         advice = self.advise('--no-tune', committer=FILES, profile='flink-2.3')
         self.assertGreater(row(advice, 'row', 'as-written')['failures']['worker-lost']
                            ['wrong_output'], 0)
-        self.assertNotIn(RESTART, pasted(advice))
-        self.assertIsNotNone(advice['decide'])
+        # Restarts come only without job recovery, which makes the sink commit early.
+        self.assertEqual(pasted(advice)[RECOVERY], 'false')
+        self.assertLess(row(advice)['failures']['worker-lost']['finished_wrong'], 7)
 
     def test_other_commands_refer_to_advise_for_a_fix_that_can_repeat_rows(self):
         self.user.write('job.yaml', job(sink='kafka', storage='s3').replace(
@@ -124,14 +126,15 @@ class Sinks(Case):
         after = row(self.user.json(*words))['failures']
         percent = max(100 * each['finished_wrong'] / each['runs'] for each in after.values())
         self.assertGreater(percent, 10)
-        self.assertIn(f'Up to {math.ceil(percent)}% of the runs finish with wrong output',
+        self.assertIn(f'{math.floor(percent + 0.5)}% of the runs finish with duplicate rows',
                       unwrapped(wording.opening(self.user.run(*words).stdout)))
 
     def test_added_wrong_output_is_in_the_first_lines_and_in_the_pasted_comment(self):
         self.user.write('job.yaml', job(committer=FILES, profile='flink-2.3',
                                         options={RECOVERY: 'false'}))
         screen = self.user.run('advise', 'job.yaml', '--no-tune', '--accept', 'SINK-TWICE').stdout
-        self.assertRegex(unwrapped(wording.opening(screen)), 'wrong output, against .*% today')
+        self.assertRegex(unwrapped(wording.opening(screen)),
+                         r'\d\d% of the runs finish with duplicate rows instead of 0%')
         self.assertRegex(wording.comments(screen), r'wrong output in \d+ instead of \d+ of')
 
     def test_compaction_is_shown_with_its_own_advice_and_acceptance_keeps_recovery(self):

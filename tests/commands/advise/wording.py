@@ -35,8 +35,7 @@ def headline(screen):
 
 def opening(screen):
     """What the advice says before its first table or its options."""
-    return re.split(r'(?m)^(?:Figures that differ|After one failure|(?:Add|Replace|Change|Wrote) )',
-                    screen)[0]
+    return re.split(r'(?m)^(?:After one failure|(?:Add|Replace|Change|Wrote) )', screen)[0]
 
 
 def notes(screen):

@@ -31,8 +31,7 @@ TYPES = {'JobManager crash': 'crash', 'Graceful shutdown': 'shutdown', 'Node los
          'JobManager pause': 'pause', 'TaskManager node loss': 'taskmanager-node-loss'}
 # By the heading of their column.
 FIGURES = {'Failed': "avg(outcome IN ('failed', 'hung')) * 100",
-           'Finished wrong': "avg(outcome = 'wrong-output') * 100",
-           'Failed, rows left': "avg(wrong_output AND outcome <> 'wrong-output') * 100",
+           'Duplicates': "avg(outcome = 'wrong-output') * 100",
            'Lost slot-h': 'avg(lost_work_ns) / 3.6e12',
            'Delay min': 'avg(effective_delay_ns) / 6e10'}
 NOW, ADVISED = "choice = 'as-written'", 'is_recommended'
@@ -76,7 +75,7 @@ class Screen(Case):
         for label, *cells in rows:
             failure = TYPES[label.rstrip(' !')]
             for figure, cell in zip(headings[1:], cells, strict=True):
-                shown = re.split(' -> | / ', cell)
+                shown = cell.split(' -> ')
                 with self.subTest(failure=failure, figure=figure):
                     self.assert_shows(shown[0], self.advice(figure, NOW, failure))
                     self.assert_shows(shown[-1], self.advice(figure, ADVISED, failure))
@@ -88,7 +87,7 @@ class Screen(Case):
             self.check_table(table)
 
     def check_headline(self, screen):
-        after, before = re.search(r'crash then loses (\S+) slot-h of work instead of (\S+) slot-h',
+        after, before = re.search(r'crash loses (\S+) slot-h of work instead of (\S+) slot-h',
                                   unwrapped(screen)).groups()
         self.assert_shows(before, self.advice('Lost slot-h', NOW, 'crash'))
         self.assert_shows(after, self.advice('Lost slot-h', ADVISED, 'crash'))
@@ -161,9 +160,9 @@ class Screen(Case):
         screen = self.advise('job.yaml', '--runs=10')
         self.check_failure_types(screen)
         self.check_pauses(screen)
-        most = float(re.findall(r'Up to (\S+)% of the runs finish with', unwrapped(screen))[-1])
-        largest = max(self.advice('Finished wrong', ADVISED, failure) for failure in TYPES.values())
-        self.assertTrue(largest - 1e-6 <= most < largest + 1, (most, largest))
+        most = re.search(r'(\S+)% of the runs (still )?finish with', unwrapped(screen))[1]
+        largest = max(self.advice('Duplicates', ADVISED, failure) for failure in TYPES.values())
+        self.assert_shows(most, largest)
         self.check_recommended_row()
 
     def check_recommended_row(self):

@@ -3,9 +3,9 @@
 // The effective delay, the meaning of "clearly", and the order of rankings.
 #include "check.h"
 
-#include <string.h>
+#include "experiment/statistics/compare.h"
 
-#include "experiment/prefer.h"
+#include <string.h>
 
 #define PAIRS 6u
 
@@ -73,31 +73,12 @@ static struct stats_comparison compare(const char *before, const char *after, ui
     return comparison;
 }
 
-static enum stats_preference prefer(const char *before, const char *after, int64_t delay_ns)
-{
-    struct stats_comparison comparison = compare(before, after, 0, delay_ns);
-
-    return choice_prefer(&comparison, RUN_COST_EFFECTIVE_DELAY);
-}
-
 static void bad_outcomes_come_first(void **state)
 {
     (void)state;
-    assert_int_equal(prefer("fffff.", "......", 200), STATS_CLEARLY_BETTER);
-    assert_int_equal(prefer("......", "f.....", 100), STATS_NO_CLEAR_DIFFERENCE);
-    assert_int_equal(prefer("......", "......", 50), STATS_CLEARLY_BETTER);
-    assert_int_equal(prefer("......", "......", 200), STATS_CLEARLY_WORSE);
     assert_true(run_rank(0.1, 900, 0.2, 1) < 0);
     assert_true(run_rank(0.1, 900, 0.1, 1) > 0);
     assert_true(run_rank(0.1, 900, 0.1, STATS_UNKNOWN) < 0);
-}
-
-static void wrong_output_is_never_a_rescue(void **state)
-{
-    (void)state;
-    assert_int_equal(prefer("ffffffffffff", "wwwwww......", 50), STATS_CLEARLY_WORSE);
-    assert_int_equal(prefer("wwwwww......", "ffffff......", 100), STATS_CLEARLY_BETTER);
-    assert_int_equal(prefer("ffffffffffff", "h...........", 100), STATS_CLEARLY_BETTER);
 }
 
 static void runs_are_paired_by_seed(void **state)
@@ -169,7 +150,6 @@ int main(int argc, char **argv)
         cmocka_unit_test(effective_delay_follows_the_outcome),
         cmocka_unit_test(clear_needs_size_and_confidence),
         cmocka_unit_test(bad_outcomes_come_first),
-        cmocka_unit_test(wrong_output_is_never_a_rescue),
         cmocka_unit_test(runs_are_paired_by_seed),
         cmocka_unit_test(independent_runs_get_welchs_interval),
         cmocka_unit_test(a_job_counts_in_proportion_to_its_duration),

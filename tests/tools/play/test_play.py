@@ -415,7 +415,7 @@ class Play(unittest.TestCase):
         self.change(slide)
         (command,) = self.code()
         self.assertRegex(command,
-                         rf'^recoup sweep .*daily.yaml --vary .config.{PAUSE}=\d+ (min|h).$')
+                         rf'^recoup advise .*daily.yaml --vary .config.{PAUSE}=\d+ (min|h).$')
         subprocess.run([self.recoup, *shlex.split(command)[1:], '--dry-run'], check=True,
                        capture_output=True, cwd=self.source)
         self.change(reset)

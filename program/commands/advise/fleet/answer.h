@@ -14,7 +14,7 @@
 // The configurations with which each job is simulated.
 enum fleet_configuration {
     FLEET_TODAY,
-    FLEET_LINES,  // with the whole plan; a job of another kind has its own options instead
+    FLEET_LINES,  // with the whole plan; a job that does not take it has its own options instead
     FLEET_WITHOUT // FLEET_WITHOUT + i: with the plan except its fix i
 };
 
@@ -54,6 +54,7 @@ struct fleet_facts {
     bool is_incomplete;       // the record has only a part of the job
     bool has_own_faults;      // it needs the failure type SCENARIO
     bool has_history;         // with random or scheduled starts
+    bool accepts_duplicates, limits_duplicates;
     bool has_script;
     bool has_risky_script; // it brings in a rule about the output that `properties` do not show
     bool suppresses[FLEET_RULES_MAX]; // by the index of a rule
@@ -69,6 +70,7 @@ struct fleet_job {
     struct fleet_facts facts;
     char *scenario;           // imported from a recording; NULL: the file is a scenario
     struct fleet_decision *decision; // of its own advice; NULL until that is known
+    bool takes_shared;               // the options of the fleet's advice, and not its own
     struct fleet_case *cases; // by configuration; NULL until all are simulated
 };
 
@@ -94,7 +96,6 @@ struct fleet_answer {
     uint32_t runs;          // per job and configuration
     bool interrupted;
     const struct advice *advice; // has no alternatives and no monthly estimate
-    enum fleet_kind shared;      // the kind of the jobs that the advice is for
     // fleet_answer_find sets the rest.
     struct fleet_exception *exceptions; // in the order of `order`
     uint32_t n_exceptions;

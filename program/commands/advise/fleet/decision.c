@@ -19,8 +19,8 @@ static enum fleet_kind kind_of(const struct advice *advice)
     if (advice->chosen == ADVICE_CURRENT) {
         return FLEET_NO_FIXES;
     }
-    if (advice_row_keeps_failures(advice->chosen)) {
-        return hazard_recovers(&check) ? FLEET_NO_RESTART : FLEET_NO_RESTART_OR_RECOVERY;
+    if (advice->chosen >= ADVICE_SAFE) {
+        return hazard_recovers(&check) ? FLEET_SAFE : FLEET_SAFE_NO_RECOVERY;
     }
     if (!hazard_recovers(&check)) {
         return FLEET_NO_RECOVERY;
@@ -30,9 +30,9 @@ static enum fleet_kind kind_of(const struct advice *advice)
 
 enum advice_row_id fleet_kind_row(enum fleet_kind kind)
 {
-    static const enum advice_row_id rows[FLEET_KINDS] = {
-        ADVICE_ALL_FIXES, ADVICE_NO_XRS, ADVICE_NO_RECOVERY, ADVICE_NO_RESTART,
-        ADVICE_NO_RESTART_OR_RECOVERY, ADVICE_CURRENT};
+    static const enum advice_row_id rows[FLEET_KINDS] = {ADVICE_ALL_FIXES,        ADVICE_NO_XRS,
+                                                         ADVICE_NO_RECOVERY,      ADVICE_SAFE,
+                                                         ADVICE_SAFE_NO_RECOVERY, ADVICE_CURRENT};
 
     return rows[kind];
 }
@@ -85,7 +85,6 @@ void fleet_decision_write(const struct advice *advice, struct util_text *bytes)
 
     advice_get_outcome(advice, &head.outcome);
     head.kind = kind_of(advice);
-    head.must_decide = advice_asks_to_decide(advice);
     for (uint32_t i = 0; i < advice->plan.n_findings; i++) {
         hazard_overrides_add_fix(&sets, &advice->job.context, &advice->plan.findings[i].fix);
     }
@@ -141,6 +140,40 @@ void fleet_decision_overrides(const struct fleet_decision *decision,
 
 // --- differences ---------------------------------------------------------------------------------
 
+// Only the search withholds fixes that the kind does not tell.
+static struct proposal_rules withheld_by(const struct fleet_decision *decision)
+{
+    const bool is_searched =
+        decision->kind == FLEET_SAFE || decision->kind == FLEET_SAFE_NO_RECOVERY;
+
+    return is_searched ? decision->outcome.rows[decision->outcome.chosen].withheld
+                       : (struct proposal_rules){{0}};
+}
+
+bool fleet_decisions_agree(const struct fleet_decision *a, const struct fleet_decision *b)
+{
+    const struct proposal_rules left = withheld_by(a);
+    const struct proposal_rules right = withheld_by(b);
+
+    return a->kind == b->kind && memcmp(left.bits, right.bits, sizeof(left.bits)) == 0;
+}
+
+static uint32_t count_withheld(const struct fleet_decision *decision)
+{
+    const struct proposal_rules withheld = withheld_by(decision);
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < hazard_count(); i++) {
+        n += proposal_rules_have(&withheld, hazard_at(i));
+    }
+    return n;
+}
+
+bool fleet_decision_is_more_cautious(const struct fleet_decision *a, const struct fleet_decision *b)
+{
+    return a->kind != b->kind ? a->kind > b->kind : count_withheld(a) > count_withheld(b);
+}
+
 static bool sets_key(const struct fleet_decision *decision, const char *key)
 {
     for (uint32_t i = 0; i < decision->n_options; i++) {
@@ -153,11 +186,11 @@ static bool sets_key(const struct fleet_decision *decision, const char *key)
 
 // The shared values were fitted to all jobs of their kind. A decision hides the JVM's options.
 static bool is_covered(const struct fleet_option *own, const struct hazard_option *const *shared,
-                       uint32_t n_shared, bool is_same_kind)
+                       uint32_t n_shared, bool takes_plan)
 {
     for (uint32_t i = 0; i < n_shared; i++) {
         if (strcmp(shared[i]->key, own->key) == 0) {
-            return is_same_kind || strcmp(shared[i]->value, own->value) == 0 ||
+            return takes_plan || strcmp(shared[i]->value, own->value) == 0 ||
                    (scenario_flink_has_xrs(own->value) && scenario_flink_has_xrs(shared[i]->value));
         }
     }
@@ -165,10 +198,9 @@ static bool is_covered(const struct fleet_option *own, const struct hazard_optio
 }
 
 struct fleet_difference *fleet_decision_compare(const struct fleet_decision *decision,
-                                                const struct hazard_report *plan,
-                                                enum fleet_kind shared, uint32_t *n)
+                                                const struct hazard_report *plan, bool takes_plan,
+                                                uint32_t *n)
 {
-    const bool is_same_kind = decision->kind == shared;
     uint32_t n_shared;
     const struct hazard_option **options = list_options(plan, &n_shared);
     struct fleet_difference *differences =
@@ -177,11 +209,11 @@ struct fleet_difference *fleet_decision_compare(const struct fleet_decision *dec
     *n = 0;
     for (const struct fleet_option *own = decision->options;
          own < decision->options + decision->n_options; own++) {
-        if (!is_covered(own, options, n_shared, is_same_kind)) {
+        if (!is_covered(own, options, n_shared, takes_plan)) {
             differences[(*n)++] = (struct fleet_difference){own->key, own->value};
         }
     }
-    for (uint32_t i = 0; !is_same_kind && i < n_shared; i++) {
+    for (uint32_t i = 0; !takes_plan && i < n_shared; i++) {
         if (!sets_key(decision, options[i]->key)) {
             differences[(*n)++] = (struct fleet_difference){options[i]->key, NULL};
         }

@@ -6,13 +6,13 @@
 
 #include "advice/outcome.h"
 
-// Jobs of one kind can share their options.
+// Jobs of one kind can share their options, if they also withhold the same fixes.
 enum fleet_kind {
     FLEET_ALL_FIXES,
     FLEET_NO_XRS,
     FLEET_NO_RECOVERY,
-    FLEET_NO_RESTART,
-    FLEET_NO_RESTART_OR_RECOVERY,
+    FLEET_SAFE,
+    FLEET_SAFE_NO_RECOVERY,
     FLEET_NO_FIXES,
     FLEET_KINDS
 };
@@ -24,11 +24,10 @@ struct fleet_option {
 
 struct fleet_decision { // plain data: it is copied between processes, and stored
     struct advice_outcome outcome;
-    uint32_t kind;    // enum fleet_kind
-    bool must_decide; // the owner, between failures and duplicate rows
+    uint32_t kind; // enum fleet_kind
     uint32_t n_options;
     uint32_t sets_size; // of the overrides that follow the options, each with a final zero
-    struct fleet_option options[];
+    alignas(uint64_t) struct fleet_option options[]; // so that they begin where the rest ends
 };
 
 // How a job's options must differ from the shared ones.
@@ -44,11 +43,17 @@ struct fleet_decision *fleet_decision_read(const void *bytes, size_t size);
 // Appends the overrides that simulate its options.
 void fleet_decision_overrides(const struct fleet_decision *decision,
                               struct hazard_overrides *overrides);
-// Returns the differences from a shared plan that was made for jobs of the kind `shared`, and their
-// number in `n`. They point into the arguments. The caller frees the array.
+// Whether two jobs can share their options.
+bool fleet_decisions_agree(const struct fleet_decision *a, const struct fleet_decision *b);
+// Whether a decision leaves out more fixes than another.
+bool fleet_decision_is_more_cautious(const struct fleet_decision *a,
+                                     const struct fleet_decision *b);
+// Returns the differences from a shared plan, and their number in `n`. If the job takes that plan,
+// they are only the options that it lacks. They point into the arguments. The caller frees the
+// array.
 struct fleet_difference *fleet_decision_compare(const struct fleet_decision *decision,
-                                                const struct hazard_report *plan,
-                                                enum fleet_kind shared, uint32_t *n);
+                                                const struct hazard_report *plan, bool takes_plan,
+                                                uint32_t *n);
 // Returns the row of the advice that stands for a kind.
 enum advice_row_id fleet_kind_row(enum fleet_kind kind);
 

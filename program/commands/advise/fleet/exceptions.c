@@ -44,7 +44,7 @@ void fleet_add_exception_names(const struct fleet_answer *a, struct document *do
     add_names("The shared options do not suit every job. See below for those of", &names,
               a->n_exceptions, document);
     for (uint32_t i = 0; i < a->n_order; i++) {
-        if (a->jobs[a->order[i]].decision->must_decide) {
+        if (a->jobs[a->order[i]].decision->outcome.asks_to_decide) {
             add_name(&a->jobs[a->order[i]], n++, &names);
         }
     }

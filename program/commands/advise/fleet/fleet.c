@@ -13,26 +13,50 @@
 
 // --- the plan ------------------------------------------------------------------------------------
 
-static bool shares_options(const struct fleet *fleet, const struct fleet_job *job)
+static bool is_decided(const struct fleet_job *job)
 {
-    return job->facts.state == FLEET_JOB && job->decision != NULL &&
-           job->decision->kind == fleet->shared;
+    return job->facts.state == FLEET_JOB && job->decision != NULL;
 }
 
-// Of equally common kinds, that with the fewest fixes: an overlooked exception then does no harm.
-static enum fleet_kind find_common_kind(const struct fleet *fleet)
+static bool shares_options(const struct fleet_job *job)
 {
-    uint32_t counts[FLEET_KINDS] = {0};
-    enum fleet_kind common = 0;
-    for (uint32_t i = 0; i < fleet->n_jobs; i++) {
-        if (fleet->jobs[i].facts.state == FLEET_JOB && fleet->jobs[i].decision != NULL) {
-            counts[fleet->jobs[i].decision->kind]++;
+    return is_decided(job) && job->takes_shared;
+}
+
+struct group { // of jobs whose decisions agree
+    const struct fleet_decision *decision;
+    uint32_t n_jobs;
+};
+
+// Of equally common decisions, that with the fewest fixes: an overlooked exception then does no
+// harm.
+static void find_shared_decision(struct fleet *fleet)
+{
+    struct group *groups = util_calloc((size_t)fleet->n_jobs + 1, sizeof(*groups));
+    const struct group *common = groups;
+    struct fleet_job *const end = fleet->jobs + fleet->n_jobs;
+
+    for (const struct fleet_job *job = fleet->jobs; job < end; job++) {
+        struct group *own = groups;
+
+        if (!is_decided(job)) {
+            continue;
+        }
+        while (own->n_jobs > 0 && !fleet_decisions_agree(own->decision, job->decision)) {
+            own++;
+        }
+        *own = (struct group){job->decision, own->n_jobs + 1};
+        if (own->n_jobs > common->n_jobs ||
+            (own->n_jobs == common->n_jobs &&
+             fleet_decision_is_more_cautious(own->decision, common->decision))) {
+            common = own;
         }
     }
-    for (enum fleet_kind kind = 0; kind < FLEET_KINDS; kind++) {
-        common = counts[kind] > 0 && counts[kind] >= counts[common] ? kind : common;
+    fleet->shared = common->decision;
+    for (struct fleet_job *job = fleet->jobs; job < end; job++) {
+        job->takes_shared = is_decided(job) && fleet_decisions_agree(job->decision, fleet->shared);
     }
-    return common;
+    free(groups);
 }
 
 // The rules see the script of only one job. That must be a script that can damage the output.
@@ -54,11 +78,12 @@ static bool is_suppressed_by_all(const struct fleet *fleet, uint32_t index)
     const bool is_for_sinks = hazard_at(index) == hazard_of_root(MODEL_ROOT_SINK_TWICE);
     // A job that keeps its recovery cannot have such a rule without suppressing it.
     const bool is_settled =
-        hazard_at(index)->rules_out_recovery && fleet->shared < FLEET_NO_RECOVERY;
+        hazard_at(index)->rules_out_recovery &&
+        (fleet->shared->kind < FLEET_NO_RECOVERY || fleet->shared->kind == FLEET_SAFE);
     bool is_suppressed = false;
     for (uint32_t i = 0; i < fleet->n_jobs; i++) {
         const struct fleet_facts *facts = &fleet->jobs[i].facts;
-        if (!shares_options(fleet, &fleet->jobs[i]) ||
+        if (!shares_options(&fleet->jobs[i]) ||
             (is_for_sinks && !hazard_can_duplicate(&facts->properties))) {
             continue;
         }
@@ -68,6 +93,16 @@ static bool is_suppressed_by_all(const struct fleet *fleet, uint32_t index)
         is_suppressed |= facts->suppresses[index];
     }
     return is_suppressed;
+}
+
+static bool is_limited_by_any(const struct fleet *fleet)
+{
+    for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+        if (shares_options(&fleet->jobs[i]) && fleet->jobs[i].facts.limits_duplicates) {
+            return true;
+        }
+    }
+    return false;
 }
 
 // One job's comments must not accept a risk for the others.
@@ -91,7 +126,9 @@ static void share_comments(struct fleet *fleet)
                                                     .until = "9999-12-31",
                                                     .reason = "the jobs accept it",
                                                     .path = fleet->options.folder};
-            fleet->comments[n++] = own != NULL ? *own : others;
+            fleet->comments[n] = own != NULL ? *own : others;
+            fleet->comments[n++].is_limit =
+                hazard_at(i) == hazard_of_root(MODEL_ROOT_SINK_TWICE) && is_limited_by_any(fleet);
         }
     }
     fleet->config = *job->scenario.flink;
@@ -115,7 +152,7 @@ static const struct fleet_job *open_jobs(struct fleet *fleet)
     bool has_own_faults = false;
     for (const struct fleet_job *job = fleet->jobs; job < fleet->jobs + fleet->n_jobs; job++) {
         has_own_faults |= job->facts.state == FLEET_JOB && job->facts.has_own_faults;
-        if (!shares_options(fleet, job)) {
+        if (!shares_options(job)) {
             continue;
         }
         if (example == NULL || is_better_example(&job->facts, &example->facts)) {
@@ -141,14 +178,47 @@ static const struct fleet_job *open_jobs(struct fleet *fleet)
     return status == ADVISE_OK ? example : NULL;
 }
 
+// The shared options have the timeouts of the longest job, and the fixes that any job needs. A job
+// to which that adds wrong output keeps the options of its own advice.
+static void exempt_harmed_jobs(struct fleet *fleet, const struct fleet_job *example)
+{
+    struct advice *advice = &fleet->advice;
+    bool *accepts = util_calloc(2 * (size_t)fleet->n_jobs, sizeof(*accepts));
+    bool *adds = accepts + fleet->n_jobs;
+    bool has_exempted = false;
+    bool has_risk = false;
+
+    for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+        const struct fleet_job *job = &fleet->jobs[i];
+
+        accepts[i] = job->facts.accepts_duplicates;
+        has_risk |=
+            shares_options(job) && hazard_can_duplicate(&job->facts.properties) && !accepts[i];
+    }
+    if (has_risk) {
+        advice_test_outcome(advice, &example->decision->outcome, accepts, adds);
+    }
+    for (uint32_t i = 0; i < fleet->n_jobs; i++) {
+        has_exempted |= fleet->jobs[i].takes_shared && adds[i];
+        fleet->jobs[i].takes_shared &= !adds[i];
+    }
+    // The cells have the runs of those jobs with the shared options.
+    if (has_exempted) {
+        advise_cells_release(&advice->job);
+    }
+    free(accepts);
+}
+
 // The pooled runs only describe the choice, because they would let many jobs outvote the harm to
 // one. Returns false and leaves no plan if the runs could not be completed.
-static bool adopt_plan(struct advice *advice, const struct fleet_job *example)
+static bool adopt_plan(struct fleet *fleet, const struct fleet_job *example)
 {
+    struct advice *advice = &fleet->advice;
+
     advice_propose(advice);
-    advice_decide(advice);
+    exempt_harmed_jobs(fleet, example);
+    advice_adopt_outcome(advice, &example->decision->outcome);
     if (advice->job.status == ADVISE_OK) {
-        advice_set_outcome(advice, &example->decision->outcome);
         advice_review_plan(advice);
         advice_find_steps(advice);
     }
@@ -378,9 +448,9 @@ bool fleet_run(struct fleet *fleet, const struct fleet_options *options,
                                 ? options->input.rates.period_ns
                                 : fleet_recorded_period_ns(fleet->jobs, fleet->n_jobs);
         fleet_pass_decide(fleet);
-        answer->shared = fleet->shared = find_common_kind(fleet);
+        find_shared_decision(fleet);
         const struct fleet_job *example = open_jobs(fleet);
-        if (example != NULL && adopt_plan(&fleet->advice, example)) {
+        if (example != NULL && adopt_plan(fleet, example)) {
             measure(fleet, answer->period_ns);
         }
     }

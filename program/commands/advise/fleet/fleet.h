@@ -35,7 +35,7 @@ struct fleet {
     struct fleet_job *jobs;
     uint32_t n_jobs;
     struct advise_history *histories; // by job
-    enum fleet_kind shared; // that most jobs have
+    const struct fleet_decision *shared; // that most jobs have; borrowed from one of them
     struct advice advice;   // its job is one of those, with their merged properties
     struct fleet_source example;
     struct config config; // that job's, with the comments that count for all

@@ -44,7 +44,7 @@ static void put_job(struct util_json *json, const struct fleet_answer *a,
     util_json_object(json);
     util_json_put_string(json, "job", job->name);
     util_json_put_string(json, "choice", advice_row_name(fleet_kind_row(job->decision->kind)));
-    util_json_put_bool(json, "must_decide", job->decision->must_decide);
+    util_json_put_bool(json, "must_decide", job->decision->outcome.asks_to_decide);
     util_json_put_u64(json, "stages", job->facts.stages);
     util_json_put_u64(json, "subtasks", job->facts.subtasks);
     util_json_put_u64(json, "slots", job->facts.slots);

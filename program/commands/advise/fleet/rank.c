@@ -110,7 +110,7 @@ static void find_exceptions(struct fleet_answer *a)
         struct fleet_exception one = {.job = a->order[i]};
 
         one.differences = fleet_decision_compare(a->jobs[one.job].decision, &a->advice->plan,
-                                                 a->shared, &one.n_differences);
+                                                 a->jobs[one.job].takes_shared, &one.n_differences);
         if (one.n_differences > 0) {
             a->exceptions[a->n_exceptions++] = one;
         } else {

@@ -225,9 +225,9 @@ void fleet_text(const struct fleet_answer *a, const struct util_style *style,
                                    &a->total[FLEET_LINES], &document);
         advice_add_failures(a->advice, &document);
         advice_add_choices(a->advice, &document);
-        advice_add_decision(a->advice, &document);
         add_month(a, style, &document);
         advice_add_options(a->advice, &document);
+        advice_add_decision(a->advice, &document);
         advice_add_ci(a->advice, &document);
         fleet_add_exceptions(a, &document);
         add_contributions(a, &document);

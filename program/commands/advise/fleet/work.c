@@ -10,6 +10,7 @@
 #include "database/job_identity.h"
 #include "experiment/scenario_files.h"
 #include "import/import.h"
+#include "loader/metrics.h"
 #include "sim/assert.h"
 #include "util/memory_limit.h"
 
@@ -160,6 +161,9 @@ static void describe_files(const struct advise_job *job, struct fleet_facts *fac
     for (uint32_t i = 0; i < hazard_count(); i++) {
         facts->suppresses[i] = hazard_is_suppressed(&job->context, hazard_at(i));
     }
+    facts->accepts_duplicates =
+        job->input.accepts_duplicates || scenario_accepts_duplicates(&job->scenario);
+    facts->limits_duplicates = hazard_find_limit(&job->context) != NULL;
     facts->has_script = job->scenario.cluster->script.text != NULL;
     if (facts->has_script) {
         hazard_lint(&job->context, &report);
@@ -287,8 +291,7 @@ void fleet_work_decide(const struct fleet *fleet, const struct fleet_job *job,
 int64_t fleet_adapt_variant(const struct fleet *fleet, const struct fleet_job *job,
                             struct advise_variant *variant)
 {
-    if (job->decision->kind == fleet->shared || variant->plan == NULL ||
-        variant->plan->n_findings == 0) {
+    if (job->takes_shared || variant->plan == NULL || variant->plan->n_findings == 0) {
         return 0;
     }
     variant->plan = NULL;

@@ -3,7 +3,7 @@
 // The mean of a run is a mixture: of the run without a failure, and for each type, of the runs
 // whose first failure has that type. All cells have the same seeds, so each seed gives one value
 // of that mixture, and these values are a stratified sample.
-#include "fixes/cells/monthly.h"
+#include "advice/monthly.h"
 
 #include <stdlib.h>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What failures cost in a month, from the user's rates and the simulated cost of each type.
-#ifndef RECOUP_FIXES_CELLS_MONTHLY_H
-#define RECOUP_FIXES_CELLS_MONTHLY_H
+#ifndef RECOUP_ADVICE_MONTHLY_H
+#define RECOUP_ADVICE_MONTHLY_H
 
 #include "fixes/cells/cell.h"
 

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Whether some options add wrong output to the job with its indispensable fixes: by their runs, or
+// by what the rules know whatever the runs show.
+#include "advice/rows.h"
+#include "hazards/check.h"
+
+#define NONE SCENARIO_FAILURE_NONE
+
+// --- what the runs show --------------------------------------------------------------------------
+
+unsigned advice_find_added_output(const struct advice *advice, const struct advise_cells *current,
+                                  const struct advise_cells *cells, uint32_t job)
+{
+    const uint64_t accepted_causes = advise_accepted_causes(&advice->job);
+    struct choice_cell before[SCENARIO_FAILURE_COUNT] = {{0}};
+    struct choice_cell after[SCENARIO_FAILURE_COUNT] = {{0}};
+    unsigned types = 0;
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        if (type != NONE) {
+            before[type] = choice_cell_of(advise_cell_sample(&advice->job, current->of[type], job),
+                                          accepted_causes);
+            after[type] = choice_cell_of(advise_cell_sample(&advice->job, cells->of[type], job),
+                                         accepted_causes);
+        }
+    }
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        if (choice_adds_output_in(before, after, SCENARIO_FAILURE_COUNT, type)) {
+            types |= ADVISE_ONLY(type);
+        }
+    }
+    return types;
+}
+
+bool advice_adds_output(const struct advice *advice, const struct advise_cells *cells)
+{
+    const struct advise_cells *current = &advice->rows[ADVICE_CURRENT].cells;
+
+    for (uint32_t job = 0; job < advice->job.fleet.n_jobs; job++) {
+        if (advice_find_added_output(advice, current, cells, job) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// --- what no run needs to show -------------------------------------------------------------------
+
+bool advice_is_wrong_anyway(const struct advice *advice)
+{
+    return advice->rows[ADVICE_CURRENT].counts[NONE].silent > 0;
+}
+
+static bool damages_output(const struct hazard_context *context, const struct hazard *rule)
+{
+    struct hazard_finding finding;
+
+    return rule->impact == HAZARD_WRONG_OUTPUT && hazard_test(context, rule, &finding) &&
+           hazard_finding_is_open(&finding) && finding.severity == HAZARD_ERROR &&
+           finding.damage != HAZARD_DAMAGE_NONE;
+}
+
+// The runs judge added duplicates, unless other wrong output hides them.
+static bool brings_in_damage(const struct advice *advice, const struct hazard_context *before,
+                             const struct hazard_context *after)
+{
+    const struct hazard *sink = hazard_find("SINK-TWICE");
+    const bool judges_sink = !advice_accepts_duplicates(advice) && advice_is_wrong_anyway(advice);
+
+    for (uint32_t i = 0, n = hazard_count(); i < n; i++) {
+        const struct hazard *rule = hazard_at(i);
+
+        if ((rule != sink || judges_sink) && damages_output(after, rule) &&
+            !damages_output(before, rule)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_ha(const struct hazard_context *context)
+{
+    return hazard_ha(&(struct hazard_check){.context = context}) != MODEL_HA_NONE;
+}
+
+// In rising order.
+enum exposure { CANNOT_REPEAT, REPEATS_BY_RERUN, REPEATS_BY_RECOVERY };
+
+static enum exposure find_exposure(const struct hazard_context *context)
+{
+    const bool continues =
+        has_ha(context) || hazard_has_restart_strategy(&(struct hazard_check){.context = context});
+    struct hazard_finding finding;
+
+    if (!continues || !hazard_can_duplicate(&context->job) ||
+        !hazard_test(context, hazard_find("SINK-TWICE"), &finding)) {
+        return CANNOT_REPEAT;
+    }
+    return finding.damage == HAZARD_DAMAGE_BY_RECOVERY ? REPEATS_BY_RECOVERY : REPEATS_BY_RERUN;
+}
+
+// Runs that repeat rows today are the better evidence, and those of the plan can be compared.
+static bool brings_first_duplicates(const struct advice *advice,
+                                    const struct hazard_context *before,
+                                    const struct hazard_context *after)
+{
+    const struct advice_row *current = &advice->rows[ADVICE_CURRENT];
+    const bool repeats_rows = !advice_is_wrong_anyway(advice) &&
+                              choice_mean(current->counts, SCENARIO_FAILURE_COUNT).silent > 0;
+    const enum exposure today = find_exposure(before);
+    const enum exposure then = find_exposure(after);
+
+    return then > today && (then == REPEATS_BY_RECOVERY || !repeats_rows);
+}
+
+enum advice_risk advice_find_risk(const struct advice *advice, const struct hazard_report *plan)
+{
+    struct hazard_context before = advice->job.context;
+    struct hazard_context after = before;
+
+    before.applied = &advice->rows[ADVICE_CURRENT].plan;
+    after.applied = plan;
+    if (brings_in_damage(advice, &before, &after)) {
+        return ADVICE_DAMAGING_ERROR;
+    }
+    if (advice_accepts_duplicates(advice)) {
+        return ADVICE_NO_RISK;
+    }
+    if (hazard_has_unknown_sink(&before) &&
+        (hazard_report_find(plan, hazard_find("NO-RESTART")) != NULL ||
+         (has_ha(&after) && !has_ha(&before)))) {
+        return ADVICE_UNKNOWN_SINK;
+    }
+    return brings_first_duplicates(advice, &before, &after) ? ADVICE_FIRST_DUPLICATES
+                                                            : ADVICE_NO_RISK;
+}
