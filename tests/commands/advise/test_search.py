@@ -214,9 +214,8 @@ class Stored(Decisions):
         self.text('job.yaml', '--config=no-restart.yaml', '--vary=min-pause=1min', '--db=job.db',
                   '--failure=scenario')
         self.assertEqual(self.user.sql('job.db', 'SELECT verdict FROM decision'), [('one-moment',)])
-        self.assertEqual(
-            self.user.sql('job.db', 'SELECT fixes FROM v_setting WHERE is_recommended'),
-            [('advised',)])
+        marks = self.user.sql('job.db', 'SELECT DISTINCT is_recommended FROM v_setting')
+        self.assertEqual(marks, [(0,)])
 
 
 class WithoutSink(Decisions):
@@ -244,7 +243,8 @@ class WithoutSink(Decisions):
                          {200})
 
     def test_a_run_that_lacks_the_kept_faults_is_named_so(self):
-        screen = self.text(ROOT / 'docs' / 'examples' / 'slow-node.yaml', '--no-tune')
+        screen = self.text(ROOT / 'docs' / 'examples' / 'slow-node.yaml', '--no-tune',
+                           '--set=config.execution.batch.job-recovery.enabled=false')
         self.assertRegex(screen, r'(?m)^Effect +A run without faults')
 
     def test_the_commands_agree_on_a_change_of_the_pause(self):

@@ -91,7 +91,8 @@ class Numbers(Case):
         self.assertAlmostEqual(rows[30]['lost_change_percent'], 100 * (
             3600e9 * rows[30]['lost_slot_hours'] / result['current']['lost_work_ns'] - 1), delta=1)
         (advised,) = (row for row in rows.values() if row['is_recommended'])
-        value, unit = re.search(r'loses ([\d.]+) slot-(\w+)', unwrapped(screen)).groups()
+        value, unit = re.search(r'loses ([\d.]+) slot-(\w+) after a JobManager crash',
+                                screen).groups()
         self.assert_rounds_to(advised['lost_slot_hours'] * PER_HOUR[unit], value)
 
     def test_the_reports_have_the_words_of_the_screen(self):
@@ -113,10 +114,11 @@ class Screens(Case):
         screen = self.advise('clicks.yaml', '--runs=40')
         self.assertRegex(screen, r'\nResult +Fail: wrong output')
         self.assertIn('CI fails until you fix that', ' '.join(screen.split()))
+        self.assertIn('One decision about duplicate rows is left to you', headline(screen))
         # Each rule follows its description.
-        self.assertRegex(headline(screen), r'repeat rows[a-zA-Z ,]+ \(SINK-TWICE\)')
+        self.assertIn('a sink can commit rows twice (SINK-TWICE)', unwrapped(screen))
         self.assertNotRegex(headline(screen), r'(?<![(\w-])[A-Z]{2,}-[A-Z]+')
-        self.assertRegex(screen, r'\nRemedy +Call enableCompact')
+        self.assertIn('To prevent most duplicates, call enableCompact', unwrapped(screen))
         self.assertIn('--accept SINK-TWICE', screen)
 
     def test_generated_jobs_give_a_reason_for_what_to_avoid(self):
@@ -133,7 +135,7 @@ class Screens(Case):
         self.user.run('sweep', *words, codes=(1,))
         screen = self.advise(*words)
         self.assertRegex(headline(screen), r'wrong output .*\(SINK-TWICE\)')
-        self.assertRegex(screen, 'with which CI accepts that, run:\n.* --accept SINK-TWICE')
+        self.assertRegex(screen, r'(?m)^ +recoup advise .* --accept SINK-TWICE')
         accepted = self.advise(*words, '--accept=SINK-TWICE')
         self.assertNotIn('fail CI', accepted)
         self.assertIn('Fail: duplicate rows pass only once a file has the advised comment',
@@ -149,8 +151,8 @@ class Screens(Case):
         self.user.write('flink.yaml', UNFIXED)
         self.sweep('job.yaml', '--runs=20')
         screen = self.user.run('recommend', 'study.db', '--minimize=lost-work', codes=(1,)).stdout
-        self.assertRegex(screen, r'The closest is: min-pause=2s,\s+flush-interval=100ms')
-        self.assertRegex(screen, r'(?m)^flush-interval .*\n.*\n +100 ms ')
+        self.assertRegex(screen, r'The closest is: min-pause=1s,\s+flush-interval=1s')
+        self.assertRegex(screen, r'(?m)^min-pause .*\n.*\n +0 s .*\n +1 s ')
 
     def test_an_objective_blames_no_value_for_the_lack_of_fixes(self):
         self.user.write('flink.yaml', UNFIXED)

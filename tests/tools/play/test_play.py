@@ -154,6 +154,30 @@ class Play(unittest.TestCase):
             self.browser.resize(width, 800)
             self.assertEqual(self.browser.run(CLIPPED), [])
 
+    def test_the_fixes_that_need_a_decision_can_be_tried(self):
+        self.page(self.write_job('kafka', 'restart-strategy.type: none'), '--no-tune',
+                  '--set=job.stages.write.duration=1min')
+        advised = self.text('command')
+        self.assertIn('restarts', self.text('further-fixes'))
+        self.assertNotIn('restart-strategy', advised)
+        self.change('document.getElementById("accepted").click()')
+        self.assertIn('restart-strategy', self.text('command'))
+        self.assert_controls_match_the_run()
+        (command,) = self.code()
+        self.assertRegex(command, '^recoup advise .* --accept SINK-TWICE$')
+        self.change('document.getElementById("reset").click()')
+        self.assertEqual(self.text('command'), advised)
+
+    def test_the_delay_at_the_top_is_that_of_the_advice(self):
+        self.page('../docs/examples/slow-node')
+        self.browser.wait('document.getElementById("verdict").textContent.includes("of 40")')
+        shown = re.findall(r'(\d+) min(?: (\d+) s)? \u00b1', self.text('verdict'))
+        row = re.search(r"Scenario's faults.*\s([\d.]+)\s(?:->|\u2192)\s([\d.]+)\s*$",
+                        self.browser.run('return document.getElementById("lines").innerText'),
+                        re.MULTILINE)
+        for (minutes, seconds), cell in zip(shown, row.groups(), strict=True):
+            self.assertAlmostEqual(int(minutes) + int(seconds or 0) / 60, float(cell), delta=0.5)
+
     def test_a_tuned_value_has_a_slider_and_jvm_options_stay_private(self):
         self.page(self.write_job('kafka', 'env.java.opts.jobmanager: -Duser.name=hunter2'))
         self.assertIn('(recommended)', self.sliders()[PAUSE][0])
@@ -289,9 +313,10 @@ class Play(unittest.TestCase):
         self.assertIn('renew-deadline: 35 s', self.text('dependents'))
         (command,) = self.code()
         self.assertEqual(re.findall('--vary .*', command), [f"--vary 'config.{LEASE}=1 min'"])
-        sweep = subprocess.run([self.recoup, *shlex.split(command)[1:], '--runs=2', '--exit-zero',
-                                f'--db={self.folder.name}/lease.db'], check=True, text=True,
-                               capture_output=True, cwd=self.source).stdout
+        # The sweep behind the command moves the same option as the page.
+        sweep = subprocess.run([self.recoup, 'sweep', *shlex.split(command)[2:], '--runs=2',
+                                '--exit-zero', f'--db={self.folder.name}/lease.db'], check=True,
+                               text=True, capture_output=True, cwd=self.source).stdout
         self.assertRegex(' '.join(sweep.split()), 'heartbeat.timeout moves [^.]* 35 s at 1 min')
 
     def test_a_recommended_value_without_the_fixes_asks_for_them(self):
@@ -416,8 +441,8 @@ class Play(unittest.TestCase):
         (command,) = self.code()
         self.assertRegex(command,
                          rf'^recoup advise .*daily.yaml --vary .config.{PAUSE}=\d+ (min|h).$')
-        subprocess.run([self.recoup, *shlex.split(command)[1:], '--dry-run'], check=True,
-                       capture_output=True, cwd=self.source)
+        subprocess.run([self.recoup, *shlex.split(command)[1:]], check=True, capture_output=True,
+                       cwd=self.source)
         self.change(reset)
         self.move(FLUSH, '10 s')
         self.assertIn(f"--vary 'config.{PAUSE}={value}'", self.code()[0])
