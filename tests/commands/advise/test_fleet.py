@@ -125,7 +125,7 @@ class Fleet(unittest.TestCase):
         self.assertAlmostEqual(10 * tenth['month_today']['lost_work_ns'] /
                                one['month_today']['lost_work_ns'], 1, delta=1e-4)
 
-    def test_recovery_is_enabled_if_one_job_gains(self):
+    def test_recovery_is_enabled_for_the_one_job_that_gains(self):
         self.write('flink.yaml', CONFIG % 'false')
         shutil.rmtree(self.path('jobs'))
         os.mkdir(self.path('jobs'))
@@ -133,7 +133,12 @@ class Fleet(unittest.TestCase):
         self.write('jobs/long.yaml', SCENARIO.replace('parallelism: 8, duration: 1 min',
                                                       'parallelism: 160, duration: 20 min'))
         answer = self.answer('--period', '1 day')
-        self.assertIn('execution.batch.job-recovery.enabled', [x['key'] for x in answer['lines']])
+        # The other job would only pay for the event log.
+        recovery = 'execution.batch.job-recovery.enabled'
+        self.assertNotIn(recovery, [x['key'] for x in answer['lines']])
+        (exception,) = answer['exceptions']
+        self.assertEqual(exception['job'], 'long.yaml')
+        self.assertIn({'key': recovery, 'value': 'true'}, exception['lines'])
         self.assertLess(answer['month_with_lines']['lost_work_ns'],
                         answer['month_today']['lost_work_ns'] / 2)
 

@@ -120,14 +120,23 @@ class Sinks(Case):
                          for each in ({}, options))
         self.assertLessEqual(after, 1.25 * before + 0.01 * RUNS * len(TYPES))
 
-    def test_the_first_lines_have_the_largest_share_of_wrong_output(self):
+    def test_the_first_lines_have_the_largest_rise_of_wrong_output(self):
         self.user.write('job.yaml', CLICKS.read_text())
         words = ('advise', 'job.yaml', '--no-tune', '--accept', 'SINK-TWICE')
-        after = row(self.user.json(*words))['failures']
-        percent = max(100 * each['finished_wrong'] / each['runs'] for each in after.values())
+        answer = self.user.json(*words)
+        (written,) = (each for each in answer['choices'] if each['row'] == 'as-written')
+        today, after = ({name: 100 * cell['finished_wrong'] / cell['runs']
+                         for name, cell in each['failures'].items()}
+                        for each in (written, row(answer)))
+        percent = after[max(after, key=lambda name: after[name] - today[name])]
+        screen = self.user.run(*words).stdout
+        opening = unwrapped(wording.opening(screen))
         self.assertGreater(percent, 10)
         self.assertIn(f'{math.floor(percent + 0.5)}% of the runs finish with duplicate rows',
-                      unwrapped(wording.opening(self.user.run(*words).stdout)))
+                      opening)
+        self.assertIn(f'{math.floor(max(today.values()) + 0.5)}% already do today', opening)
+        self.assertIn(f'{math.floor(max(after.values()) + 0.5)}% of the runs still finish with',
+                      unwrapped(screen))
 
     def test_added_wrong_output_is_in_the_first_lines_and_in_the_pasted_comment(self):
         self.user.write('job.yaml', job(committer=FILES, profile='flink-2.3',

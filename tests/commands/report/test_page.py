@@ -230,9 +230,11 @@ class Page(unittest.TestCase):
         return self.browser.run('return navigator.clipboard.readText()')
 
     def test_each_step_is_copied_without_the_jvm_options_and_the_risks_follow(self):
-        job = pathlib.Path(self.source, 'tests/commands/sweep/jobs/clicks.yaml').read_text()
-        (self.folder / 'clicks.yaml').write_text(job + '  env.java.opts.jobmanager: -Xss2m\n')
-        self.check_advice('clicks', 'clicks.yaml', '--accept=SINK-TWICE')
+        job = pathlib.Path(self.source, 'scenarios/node-loss.yaml').read_text()
+        job = job.partition('expect:')[0].replace('yarn-zookeeper', 'kubernetes')
+        (self.folder / 'steps.yaml').write_text(
+            job.replace('config:\n', 'config:\n  env.java.opts.jobmanager: -Xss2m\n'))
+        self.check_advice('steps', 'steps.yaml')
         copied = [self.copy(button) for button in
                   self.browser.run(PRELUDE + 'return $("#answer .copy")')]
         steps = [re.findall(r'# Step (\d) of', text) for text in copied if '# Step' in text]
@@ -241,7 +243,7 @@ class Page(unittest.TestCase):
                             'env.java.|YOUR-')
         self.assertRegex(self.browser.run(PRELUDE + 'return $("#answer")[0].innerText'),
                          r'(?s)^Apply .*# Step 2 .*append -Xrs to the value of .*'
-                         r'Risk: .*hang the job.*Risk: .*lose or duplicate rows')
+                         r'Risk: .*hang the job.*lose or duplicate rows')
 
     def test_a_grid(self):
         self.check_sweep('orders-grid.yaml')
