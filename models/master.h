@@ -197,6 +197,8 @@ void failover_restart_all(struct model_world *w, enum model_root_cause root);
 // The bug of Flink for which the present recovery fails with `error`. Unknown if the storage or a
 // damaged log is the cause.
 enum model_root_cause failover_failure_root(const struct model_world *w, int error);
+// Whether it fails at the second start of a stage, which a deposed master can have written.
+bool failover_has_read_two_writers(const struct model_world *w);
 
 // Outputs that come back late (adoption.c): ASK_ADOPTION, its answer, ADOPT_SUBTASKS, what follows.
 void adoption_asked(struct model_world *w, const struct recoup_action *action);

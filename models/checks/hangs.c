@@ -253,9 +253,12 @@ void invariants_check_hang(struct model_world *w)
     } else if (w->master.stall.incident != MODEL_INCIDENT_NONE) {
         *outcome = w->master.stall;
         if (w->invariants.on && !w->master.running) {
-            report_hang(w, invariant_blame(w, outcome->root == MODEL_ROOT_WRITE_ERROR
-                                                  ? "H2"
-                                                  : invariant_failed_recovery_hazard(w)));
+            const char *hazard = outcome->root == MODEL_ROOT_WRITE_ERROR ? "H2"
+                                 : outcome->root == MODEL_ROOT_LOG_DAMAGE
+                                     ? "H16"
+                                     : invariant_failed_recovery_hazard(w);
+
+            report_hang(w, invariant_blame(w, hazard));
         }
     } else if (w->config->speculation.enabled && blocks_stall_job(w)) {
         *outcome = (struct model_diagnosis){MODEL_INCIDENT_NODES_BLOCKED,

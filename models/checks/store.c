@@ -125,6 +125,9 @@ static const char *refusal_hazard(struct model_world *w, int error)
     const char *harm = harming_hazard(w);
     bool has_lost_power = w->invariants.own->has_lost_power;
 
+    if (harm == NULL && failover_has_read_two_writers(w)) {
+        return "H16";
+    }
     if ((harm != NULL || has_lost_power) && invariants_hazard_active(w, reason)) {
         return reason;
     }

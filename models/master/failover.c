@@ -619,6 +619,12 @@ enum model_root_cause failover_failure_root(const struct model_world *w, int err
     return MODEL_ROOT_UNKNOWN;
 }
 
+bool failover_has_read_two_writers(const struct model_world *w)
+{
+    return recoup__job_has_read_repeat(w->master.job) && w->zombies.newest > 0 &&
+           invariants_hazard_active(w, "H16");
+}
+
 // Flink fails a recovery twice if it fails after the replay (startRecovering goes on to
 // recoverFinished), and the restart strategy sees both failures.
 static bool may_start_over(struct model_world *w)
@@ -657,7 +663,9 @@ void failover_global(struct model_world *w)
     }
     // That replay fails before it tells the scheduler of any stage, so the restart has no subtasks.
     if (regions_apply(w) && recoup__job_has_read_repeat(m->job)) {
-        m->stall = incident_now(w, MODEL_INCIDENT_START_REPEATED, MODEL_ROOT_WRITE_ERROR);
+        m->stall = incident_now(w, MODEL_INCIDENT_START_REPEATED,
+                                failover_has_read_two_writers(w) ? MODEL_ROOT_LOG_DAMAGE
+                                                                 : MODEL_ROOT_WRITE_ERROR);
         return;
     }
     m->todo.recovered = true;

@@ -278,6 +278,7 @@ class CombinedFaults(unittest.TestCase):
                 ("worker-lost-before-recovery-ends", ("--tie-seed", "470447"), ("T9", "H21")),
                 ("repeated-flush-makes-log-unreadable", (), ("S7", "H1")),
                 ("deposed-master-repeats-flush", (), ("S7", "H9")),
+                ("deposed-master-repeats-start", (), ("S7", "H16")),
                 ("wiped-checkpoint-of-compacted-files", (), ("S1", "H11")),
                 ("deposed-checkpoint-replaces-successor", (), ("R2", "H16")),
                 ("woken-master-resets-producer-only", (), ("T10", "H16")),
