@@ -211,8 +211,9 @@ static void describe_declined(const struct advice *advice, struct util_text *tex
         util_text_add(text, "The comment at ");
         util_shown(text, limit->path);
         util_text_format(text,
-                         ":%" PRIu32 " limits duplicate rows, so the advice adds none, even with "
-                         "--accept. To accept them instead, delete it",
+                         ":%" PRIu32
+                         " limits duplicate rows, so the advice allows no clear rise, even "
+                         "with --accept. To accept them instead, delete it",
                          limit->line);
     } else if (kept != NULL) {
         util_text_add(text, "To accept duplicate rows instead, delete");

@@ -265,11 +265,20 @@ static void describe_blocker(const struct advice *advice, struct util_text *text
 
 static void describe_decision(const struct advice *advice, struct util_text *text)
 {
-    if (advice_asks_to_decide(advice)) {
-        util_text_add(text, "One decision about duplicate rows is left to you, because ");
-        advice_describe_stake(advice, text);
-        util_text_char(text, '.');
+    if (!advice_asks_to_decide(advice)) {
+        return;
     }
+    util_text_add(text, "One decision about duplicate rows is left to you, because ");
+    advice_describe_stake(advice, text);
+    // Otherwise, declining would seem to rule out duplicates.
+    if (advice_find_types(advice, advice->chosen, ADVICE_SILENT, 0) != 0) {
+        char *verb = util_format("finish with %s", advice_name_output(advice));
+
+        util_text_add(text, "; even if you decline, ");
+        advice_describe_largest(advice, advice->chosen, ADVICE_SILENT, verb, text);
+        free(verb);
+    }
+    util_text_char(text, '.');
 }
 
 static bool has_right_choice(const struct advice *advice)

@@ -130,6 +130,12 @@ class Search(Decisions):
         for name, (_, silent) in advised(advice).items():
             self.assertLess(silent - written(advice)[name][1], 7, name)
 
+    def test_the_opening_has_the_duplicates_that_declining_leaves(self):
+        advice = self.advise('paused.yaml', '--no-tune')
+        self.assertGreater(max(silent for _, silent in advised(advice).values()), 0)
+        self.assertRegex(opening(self.text('paused.yaml', '--no-tune')),
+                         r'even if you decline, [\d.]+% of the runs finish with duplicate rows')
+
     def test_a_job_without_options_opens_with_its_decision(self):
         screen = self.text('rows.yaml', '--no-tune')
         self.assertRegex(opening(screen),
