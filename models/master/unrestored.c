@@ -18,13 +18,14 @@ static bool was_recovered(const struct model_world *w, uint32_t gid)
 
 // --- forward groups ------------------------------------------------------------------------------
 
+// No release derives it from a forward producer whose start it has replayed.
 bool unrestored_knows_parallelism(const struct model_world *w, uint32_t index)
 {
     const struct model_world_stage *stage = &w->stages[index];
+    const bool is_decided =
+        w->config->profile == RECOUP_PROFILE_FLINK_1_20 && w->config->auto_parallelism.enabled;
 
-    for (uint32_t e = 0; w->config->forgets_forward_groups && w->config->auto_parallelism.enabled &&
-                         e < stage->n_in_edges;
-         e++) {
+    for (uint32_t e = 0; is_decided && e < stage->n_in_edges; e++) {
         if (shuffle_is_forward(w, stage->in_edges[e]) &&
             w->stages[w->edges[stage->in_edges[e]].producer].replayed_by == w->master.incarnation) {
             return false;

@@ -272,6 +272,12 @@ final class Leadership {
         if (hasSizesByChance && difference.topic() == Topic.FAILURES) {
             return new Difference(difference, "size-order");
         }
+        if (taskManagers.hasReleasedEarly() && difference.topic() == Topic.FAILURES) {
+            return new Difference(difference, "early-release");
+        }
+        if (taskManagers.hasDroppedRest() && !hasScheduled) {
+            return new Difference(difference, "dropped-output");
+        }
         if (hasStaleConsumer && !hasScheduled) {
             return new Difference(difference, "stale-consumer");
         }

@@ -17,7 +17,6 @@ import org.apache.flink.runtime.execution.ExecutionState;
 import org.apache.flink.runtime.executiongraph.Execution;
 import org.apache.flink.runtime.executiongraph.ExecutionVertex;
 import org.apache.flink.runtime.executiongraph.IOMetrics;
-import org.apache.flink.runtime.executiongraph.IntermediateResultPartition;
 import org.apache.flink.runtime.executiongraph.ResultPartitionBytes;
 import org.apache.flink.runtime.io.network.partition.ResultPartitionID;
 import org.apache.flink.runtime.jobgraph.IntermediateResultPartitionID;
@@ -51,6 +50,9 @@ final class TaskManagers {
     private final Set<Integer> changed = new TreeSet<>(); // since the last comparison
     private int firstOwn; // the first attempt of the present JobManager
     private int firstCompared;
+    private boolean isFinishing; // since the last comparison
+    private boolean hasReleasedEarly; // under the present JobManager
+    private boolean hasDroppedRest;
 
     private record Held(int attempt, PartitionWithMetrics partition) {}
 
@@ -61,6 +63,10 @@ final class TaskManagers {
 
     void masterStarts() {
         firstOwn = attempts.size();
+        hasReleasedEarly = false;
+        hasDroppedRest = held.values().stream().map(Held::attempt)
+                .anyMatch(number -> number >= firstCompared && !heldInRecoup.contains(number)
+                        && attempts.get(number).outputs().size() > 1);
     }
 
     /** A failed recovery deletes the log, so nothing will ask for the earlier partitions again. */
@@ -136,12 +142,14 @@ final class TaskManagers {
         Held released = held.remove(partition);
         if (released != null) {
             changed.add(released.attempt());
+            hasReleasedEarly |= isFinishing && isAwaited(released);
         }
     }
 
     /** Stores the outputs of a finishing attempt, and returns the metrics for its report. */
     IOMetrics produce(Step finish) {
         Attempt attempt = attempt(finish);
+        isFinishing = true;
         Map<IntermediateResultPartitionID, ResultPartitionBytes> sizes = new HashMap<>();
         attempt.execution().getVertex().getProducedPartitions().forEach((id, partition) -> {
             ResultPartitionBytes bytes = spread(finish.number("bytes"),
@@ -202,25 +210,32 @@ final class TaskManagers {
             boolean isKeptOnPurpose = isHeld && attempt.outputs().size() > 1 && number < firstOwn;
             if (!attempt.outputs().isEmpty() && !isKeptOnPurpose && number >= firstCompared
                     && attempt.outputs().stream().noneMatch(output -> holds(output) == isHeld)) {
-                Difference difference = new Difference(topic,
+                throw new Difference(topic,
                         "the partition of " + job.name(attempt.stage(), attempt.subtask()),
                         isHeld ? "released" : "kept", isHeld ? "kept" : "released");
-                throw isHeld && hasRestartedReader(attempt)
-                        ? new Difference(difference, "early-release") : difference;
             }
         }
         changed.clear();
+        isFinishing = false;
     }
 
-    /** Whether a reader of a shared output has been reset since it had finished. */
-    private static boolean hasRestartedReader(Attempt producer) {
-        ExecutionVertex subtask = producer.execution().getVertex();
-        return subtask.getProducedPartitions().values().stream()
-                .map(IntermediateResultPartition::getConsumerVertexGroups)
-                .filter(groups -> groups.size() > 1).flatMap(List::stream)
-                .flatMap(IterableUtils::toStream)
-                .map(subtask.getExecutionGraphAccessor()::getExecutionVertexOrThrow)
-                .anyMatch(reader -> reader.getExecutionState() != ExecutionState.FINISHED
-                        && reader.getCurrentExecutionAttempt().getAttemptNumber() > 0);
+    /** Whether a partition still has an unfinished reader. */
+    private boolean isAwaited(Held output) {
+        ExecutionVertex producer = attempts.get(output.attempt()).execution().getVertex();
+        return producer.getProducedPartitions()
+                .get(output.partition().getPartition().getResultPartitionID().getPartitionId())
+                .getConsumerVertexGroups().stream().flatMap(IterableUtils::toStream)
+                .map(producer.getExecutionGraphAccessor()::getExecutionVertexOrThrow)
+                .anyMatch(reader -> reader.getExecutionState() != ExecutionState.FINISHED);
+    }
+
+    /** Whether a finish has made Flink release a partition that a restarted reader needs. */
+    boolean hasReleasedEarly() {
+        return hasReleasedEarly;
+    }
+
+    /** Whether the JobManager found an output that Recoup had dropped with its siblings. */
+    boolean hasDroppedRest() {
+        return hasDroppedRest;
     }
 }
