@@ -25,7 +25,6 @@ final class Difference extends RuntimeException {
                         .filter(frame -> frame.startsWith("org.apache.flink.runtime"))
                         .findFirst().orElse("an unknown place"));
         topic = plain.topic;
-        knownCause = plain.knownCause;
     }
 
     /** Names a cause that differences.json describes. */

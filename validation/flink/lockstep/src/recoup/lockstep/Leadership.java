@@ -23,14 +23,13 @@ final class Leadership {
     private final JobManager flink;
     private final Expectation recoup;
     private final Readers readers;
+    private final Causes causes;
     private final Map<Attempt, Long> cancellations = new IdentityHashMap<>(); // confirmed when
     private long pausedUntilNs = -1;
     private long lastStepNs;
     private boolean hasScheduled;
     private boolean isStopping;
     private boolean isSuspended;
-    private boolean hasSizesByChance;
-    private boolean hasStaleConsumer;
 
     Leadership(Job job, Script script, TaskManagers taskManagers, EventLog log) throws Exception {
         this.job = job;
@@ -39,6 +38,7 @@ final class Leadership {
         flink = new JobManager(job, script, taskManagers, log);
         recoup = new Expectation(job);
         readers = new Readers(job, flink);
+        causes = new Causes(flink, taskManagers);
         flink.scheduler().startScheduling();
         flink.settle();
     }
@@ -86,6 +86,8 @@ final class Leadership {
             case "slow-check" -> checkSlowTasks(step.timeNs());
             case "restart" -> flink.restarts().expect(step);
             case "check" -> check(step.text("phase"));
+            case "fatal" -> compareProcess(true);
+            case "sizes-by-chance", "stale-consumer" -> causes.note(step);
             case "output" -> recoup.compareOutput(flink, taskManagers.attempts(), step);
             default -> {
                 if (step.values().containsKey("attempt")) {
@@ -114,9 +116,6 @@ final class Leadership {
             case "cancels-confirmed" -> confirmCancellations();
             case "restart-timer" -> flink.restarts().runUntil(step.timeNs());
             case "pause" -> pausedUntilNs = step.number("until");
-            case "fatal" -> compareProcess(true);
-            case "sizes-by-chance" -> hasSizesByChance = true;
-            case "stale-consumer" -> hasStaleConsumer = true;
             case "suspended-first" -> isSuspended = true;
             case "stop" -> {
                 isStopping = true;
@@ -266,27 +265,7 @@ final class Leadership {
 
     /** Adds the cause to a difference, if Flink's state shows one. */
     RuntimeException explain(Difference difference) {
-        if (isSuspended) {
-            return new Unsupported("race");
-        }
-        if (hasSizesByChance && difference.topic() == Topic.FAILURES) {
-            return new Difference(difference, "size-order");
-        }
-        if (taskManagers.hasReleasedEarly() && difference.topic() == Topic.FAILURES) {
-            return new Difference(difference, "early-release");
-        }
-        if (taskManagers.hasDroppedRest() && !hasScheduled) {
-            return new Difference(difference, "dropped-output");
-        }
-        if (hasStaleConsumer && !hasScheduled) {
-            return new Difference(difference, "stale-consumer");
-        }
-        if (!hasScheduled && difference.topic() == Topic.SCHEDULING
-                && flink.log().lacksProducers()) {
-            return new Difference(difference, "rejected-start");
-        }
-        return flink.ownFailure().map(cause -> new Difference(difference, cause))
-                .orElse(difference);
+        return isSuspended ? new Unsupported("race") : causes.explain(difference, !hasScheduled);
     }
 
     boolean hasFinishedJob() {
