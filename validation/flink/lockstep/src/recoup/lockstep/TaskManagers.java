@@ -219,12 +219,13 @@ final class TaskManagers {
         isFinishing = false;
     }
 
-    /** Whether a partition still has an unfinished reader. */
+    /** Whether a partition that several stages read still has an unfinished reader. */
     private boolean isAwaited(Held output) {
         ExecutionVertex producer = attempts.get(output.attempt()).execution().getVertex();
-        return producer.getProducedPartitions()
+        var groups = producer.getProducedPartitions()
                 .get(output.partition().getPartition().getResultPartitionID().getPartitionId())
-                .getConsumerVertexGroups().stream().flatMap(IterableUtils::toStream)
+                .getConsumerVertexGroups();
+        return groups.size() > 1 && groups.stream().flatMap(IterableUtils::toStream)
                 .map(producer.getExecutionGraphAccessor()::getExecutionVertexOrThrow)
                 .anyMatch(reader -> reader.getExecutionState() != ExecutionState.FINISHED);
     }
