@@ -15,10 +15,9 @@ import random
 import re
 import statistics
 import sys
-import tempfile
 
 from steps_property import CI_LINES, WORDS, apply, apply_up_to, check_figures, run_ci
-from user import User
+from user import check_seeds
 
 SINKS = ('filesystem', 'jdbc', 'iceberg-append', 'kafka-exactly-once', 'compacted', None)
 KINDS = [(sink, *rest) for rest in itertools.product((True, False), (False, True))
@@ -225,19 +224,5 @@ def check(seed, user):
     check_paste(user, job, words, screen, advice)
 
 
-def main():
-    cases, first = int(sys.argv[1]), int(sys.argv[2]) if len(sys.argv) > 2 else 0
-    failures = 0
-    for seed in range(first, first + cases):
-        with tempfile.TemporaryDirectory() as folder:
-            try:
-                check(seed, User(folder))
-            except AssertionError as error:
-                failures += 1
-                print(f'seed {seed}: {error}', flush=True)
-    print(f'{cases} cases, {failures} failed')
-    return 1 if failures else 0
-
-
 if __name__ == '__main__':
-    sys.exit(main())
+    sys.exit(check_seeds(check))

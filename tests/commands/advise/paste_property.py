@@ -15,11 +15,10 @@ import random
 import re
 import statistics
 import sys
-import tempfile
 
 import formats
 import wording
-from user import User, plan_of, without_comments
+from user import check_seeds, plan_of, without_comments
 
 TYPES = ('killed', 'stopped', 'node-lost', 'drained', 'worker-lost', 'paused', 'none')
 RUNS = 40
@@ -185,19 +184,13 @@ def check(seed, user, tunes):
     check_harm(before, simulate(user, name, pause, sets))
 
 
-def main():
-    cases, first = int(sys.argv[1]), int(sys.argv[2]) if len(sys.argv) > 2 else 0
-    failures = 0
-    for seed in range(first, first + cases):
-        with tempfile.TemporaryDirectory() as folder:
-            try:
-                check(seed, User(folder), seed % 8 == 7)
-            except AssertionError as error:
-                failures += 1
-                print(f'seed {seed} ({formats.ALL[seed % len(formats.ALL)].__name__}): {error}')
-    print(f'{cases} cases, {failures} failed')
-    return 1 if failures else 0
+def check_case(seed, user):
+    try:
+        check(seed, user, seed % 8 == 7)
+    except AssertionError as error:
+        name = formats.ALL[seed % len(formats.ALL)].__name__
+        raise AssertionError(f'{name}: {error}') from error
 
 
 if __name__ == '__main__':
-    sys.exit(main())
+    sys.exit(check_seeds(check_case))

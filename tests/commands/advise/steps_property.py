@@ -10,10 +10,9 @@ import json
 import random
 import re
 import sys
-import tempfile
 
 import formats
-from user import User, paste
+from user import check_seeds, paste
 
 WORDS = {'killed': 'crash', 'stopped': 'shutdown', 'node-lost': 'node-loss', 'drained': 'drain',
          'worker-lost': 'taskmanager-loss', 'paused': 'pause',
@@ -127,19 +126,5 @@ def check(seed, user):
     assert verdict == 'pass' or not additions or run_ci(user) == 0, 'the lines for CI do not pass'
 
 
-def main():
-    cases, first = int(sys.argv[1]), int(sys.argv[2]) if len(sys.argv) > 2 else 0
-    failures = 0
-    for seed in range(first, first + cases):
-        with tempfile.TemporaryDirectory() as folder:
-            try:
-                check(seed, User(folder))
-            except AssertionError as error:
-                failures += 1
-                print(f'seed {seed}: {error}', flush=True)
-    print(f'{cases} cases, {failures} failed')
-    return 1 if failures else 0
-
-
 if __name__ == '__main__':
-    sys.exit(main())
+    sys.exit(check_seeds(check))

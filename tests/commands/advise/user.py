@@ -8,6 +8,7 @@ import re
 import sqlite3
 import subprocess
 import sys
+import tempfile
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[3] / 'validation' / 'flink'))
 
@@ -80,3 +81,18 @@ def plan_of(screen):
     """The paragraphs of a screen that say what to change, with the rules and their costs."""
     return [paragraph.rstrip('\n') for paragraph in join_steps(screen).split('\n\n')
             if re.match(r'(Add|Replace|Change|Create|Set|Also set) .*:\n|Why  ', paragraph)]
+
+
+def check_seeds(check):
+    """Calls check(seed, user) for the arguments COUNT [FIRST-SEED], and returns the exit code."""
+    cases, first = int(sys.argv[1]), int(sys.argv[2]) if len(sys.argv) > 2 else 0
+    failures = 0
+    for seed in range(first, first + cases):
+        with tempfile.TemporaryDirectory() as folder:
+            try:
+                check(seed, User(folder))
+            except AssertionError as error:
+                failures += 1
+                print(f'seed {seed}: {error}', flush=True)
+    print(f'{cases} cases, {failures} failed')
+    return 1 if failures else 0
