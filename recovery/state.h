@@ -37,8 +37,8 @@ enum {
     RECOUP__AGREED = 1 << 11,   // scratch of adopt.c
     // Its finish does not count for the release of these inputs (imitation.h).
     RECOUP__HOLDS_ALL_TO_ALL = 1 << 12,
-    RECOUP__HOLDS_POINTWISE =
-        1 << 13, // the first of RECOUP__HOLD_BITS, which the edges take in turn
+    // The first of RECOUP__HOLD_BITS flags. Pointwise edges use them in turn.
+    RECOUP__HOLDS_POINTWISE = 1 << 13,
 };
 
 #define RECOUP__HOLD_BITS 18u

@@ -11,10 +11,10 @@
 #include "sim/banned.h"
 
 // How long a deployment takes to fail in the master. With no time at all, exponential-delay would
-// count that failure as part of the restart that has caused it, and restart at once, for ever.
+// count that failure as part of the previous restart, and simulated time would never advance.
 #define REJECTION_NS INT64_C(10000)
-// Flink rejects an output for good. A restart strategy that allows so many restarts of one subtask,
-// and so many in all, is taken to allow any number, and they are not simulated.
+// A rejected deployment fails again after every restart. Once both counts are reached, the model
+// assumes that the restart strategy has no limit, and simulates no further restarts.
 #define REJECTIONS_OF_SUBTASK_MAX 128u
 #define REJECTIONS_MAX 2048u
 

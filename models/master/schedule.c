@@ -8,7 +8,8 @@
 
 #include "sim/banned.h"
 
-#define INPUT_POLL_NS INT64_C(1000000000) // of an attempt that `awaits_input`, which is rare
+// How often a waiting attempt checks for its input. Such attempts are rare, so polling is cheap.
+#define INPUT_POLL_NS INT64_C(1000000000)
 
 // --- slots --------------------------------------------------------------------------------------
 

@@ -18,7 +18,7 @@ static bool was_recovered(const struct model_world *w, uint32_t gid)
 
 // --- forward groups ------------------------------------------------------------------------------
 
-// No release derives it from a forward producer whose start it has replayed.
+// Flink does not derive a stage's parallelism from a forward producer whose start it has replayed.
 bool unrestored_knows_parallelism(const struct model_world *w, uint32_t index)
 {
     const struct model_world_stage *stage = &w->stages[index];

@@ -38,11 +38,10 @@ static const struct hazard report_race = {
         "The JobManager collects the TaskManagers' partition reports in a map that is not "
         "thread-safe. If two arrive at once, it usually logs `recover failed from JM failover` "
         "without a cause and deletes the event log. The job then fails, or starts over if its "
-        "restart strategy allows two failures. It hangs instead if a stage that still waits for a "
-        "decided parallelism has a finished first input. Sometimes the JobManager only waits for "
-        "the whole "
-        "recovery timeout, or misses some partitions. The risk grows with TaskManagers and "
-        "partitions.",
+        "restart strategy allows two failures. It hangs instead if Flink has yet to decide the "
+        "parallelism of a stage whose first input has finished. Sometimes the JobManager only "
+        "waits for the whole recovery timeout, or misses some partitions. The risk grows with "
+        "TaskManagers and partitions.",
     .evidence = "Flink 1.20.5 and 2.3.0, with 600 partitions on six TaskManagers: 27 of 54 "
                 "recoveries lost all work, and 0 of 61 with one remote thread. With 40 partitions "
                 "on four TaskManagers, 0 of 16 did.",

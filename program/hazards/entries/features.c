@@ -284,10 +284,10 @@ static const struct hazard shared_output = {
     .benefit = "Lets the producer of a shared output run again.",
     .description =
         "Two vertices share an output if they read it with the same partitioner, and Flink decides "
-        "the parallelism of both. Once it has given them different ones, or one to only one of "
-        "them, each deployment of the producer fails with \"Consumers must have the same "
-        "parallelism\". So does a recovery that needs its partitions. The job then fails, restarts "
-        "endlessly or hangs.",
+        "the parallelism of both. If their parallelisms differ, or only one is decided so far, "
+        "each deployment of the producer fails with \"Consumers must have the same parallelism\". "
+        "So does a recovery that needs its partitions. The job then fails, restarts endlessly or "
+        "hangs.",
     .evidence = "A task failure with the failover strategy full failed a job on 1.20.6 and on "
                 "2.4.0, one run each. With equal parallelisms, it finished. After a JobManager "
                 "crash on 1.20.6, 2 of 2 jobs failed, and one with an undecided consumer hung. "
