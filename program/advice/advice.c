@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "fixes/cells/sequence.h"
+#include "hazards/check.h"
 #include "loader/flink_keys.h"
 #include "loader/metrics.h"
 #include "util/array.h"
@@ -18,6 +19,14 @@ struct hazard_context advice_context_with_plan(const struct advice *advice)
     struct hazard_context context = advice->job.context;
     context.applied = &advice->plan;
     return context;
+}
+
+bool advice_recovers_with(const struct advice *advice, const struct hazard_report *plan)
+{
+    struct hazard_context context = advice->job.context;
+
+    context.applied = plan;
+    return hazard_recovers(&(struct hazard_check){.context = &context});
 }
 
 bool advice_lacks_output_test(const struct advice *advice)

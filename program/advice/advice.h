@@ -63,6 +63,8 @@ struct advice_row {
     struct hazard_report plan;
     bool is_measured;
     bool is_repeated; // an earlier row has the same options
+    // The failure types under which it adds wrong output, if only more runs than its own show that.
+    unsigned rare_output_types;
     struct advise_cells cells;
     struct choice_cell counts[SCENARIO_FAILURE_COUNT]; // whatever the user accepts
     double lost_ns[SCENARIO_FAILURE_COUNT], delay_ns[SCENARIO_FAILURE_COUNT]; // means
@@ -234,6 +236,8 @@ void advice_find_remedies(struct advice *advice);
 
 // The context in which the plan counts as applied.
 struct hazard_context advice_context_with_plan(const struct advice *advice);
+// Whether the job has job recovery with a plan.
+bool advice_recovers_with(const struct advice *advice, const struct hazard_report *plan);
 // Whether two rows have the same options.
 bool advice_rows_agree(const struct advice *advice, enum advice_row_id a, enum advice_row_id b);
 // Whether accepting duplicate rows would change the options.

@@ -64,6 +64,18 @@ static struct delay_test test_restart_delay(struct proposal *proposal, unsigned 
     return test;
 }
 
+// Many jobs gain about as much as a clear change needs, and the seed should not decide for them.
+static bool is_close_call(struct advise_job *job, const struct delay_test *gain)
+{
+    const enum scenario_failure_type lost = SCENARIO_FAILURE_WORKER_LOST;
+    const struct stats_difference change =
+        advise_compare(job, gain->before.of[lost], gain->after.of[lost])
+            .costs[RUN_COST_EFFECTIVE_DELAY];
+    const double limit_ns = -STATS_CLEAR_SHARE * fabs(change.baseline_mean);
+
+    return change.any && change.interval.low < limit_ns && change.interval.high > limit_ns;
+}
+
 // The delay gains only if subtasks are long, and every other restart pays for it.
 static bool restart_delay_helps(struct proposal *proposal)
 {
@@ -72,9 +84,15 @@ static bool restart_delay_helps(struct proposal *proposal)
     // Only a new JobManager reads the event log, and writing it is most of a run's CPU time.
     const bool needs_log =
         job->fleet.has_own_faults || scenario_count_kept_faults(&job->scenario) > 0;
-    const struct delay_test gain =
-        test_restart_delay(proposal, ADVISE_ONLY(lost), -STATS_CLEAR_SHARE,
-                           needs_log ? NULL : "config." KEY_RECOVERY "=false");
+    const char *set = needs_log ? NULL : "config." KEY_RECOVERY "=false";
+    struct delay_test gain =
+        test_restart_delay(proposal, ADVISE_ONLY(lost), -STATS_CLEAR_SHARE, set);
+
+    if (is_close_call(job, &gain)) {
+        gain = simulate_both(proposal,
+                             (struct advise_variant){.runs = advise_most_runs(job), .set = set},
+                             ADVISE_ONLY(lost));
+    }
     const struct rating rating =
         advise_rate(job, gain.before.of[lost], gain.after.of[lost],
                     (struct rating_terms){.measures = RATING_ONLY(RATING_DELAY)});

@@ -76,12 +76,13 @@ void advice_adopt_outcome(struct advice *advice, const struct advice_outcome *ou
 }
 
 static struct advise_cells simulate_as_alone(struct advice *advice,
-                                             const struct proposal_choice *choice)
+                                             const struct hazard_report *plan)
 {
     const uint32_t few = advise_few_runs(&advice->job);
-    const struct advise_variant variant = {.runs = few > ADVISE_MANY_RUNS ? few : ADVISE_MANY_RUNS};
+    const struct advise_variant variant = {.plan = plan,
+                                           .runs = few > ADVISE_MANY_RUNS ? few : ADVISE_MANY_RUNS};
 
-    return proposal_simulate(&advice->proposal, choice, variant, advise_tested_types(&advice->job));
+    return advise_simulate(&advice->job, &variant, advise_tested_types(&advice->job));
 }
 
 void advice_test_outcome(struct advice *advice, const struct advice_outcome *outcome,
@@ -90,18 +91,25 @@ void advice_test_outcome(struct advice *advice, const struct advice_outcome *out
     const struct advice_recipe recipe = recipe_of(outcome, outcome->chosen);
     const bool has_accepted = advice->job.input.accepts_duplicates;
     struct proposal_choice choice = advice->proposal.choice;
+    struct hazard_report current_plan = {0};
+    struct hazard_report plan = {0};
 
     choice.has_fixes = false;
-    const struct advise_cells before = simulate_as_alone(advice, &choice);
-
+    proposal_build_plan(&advice->proposal, &choice, &current_plan);
     choice.has_fixes = outcome->chosen != ADVICE_CURRENT;
     choice.withheld = recipe.withheld;
     choice.lacks_recovery = recipe.lacks_recovery;
-    const struct advise_cells after = simulate_as_alone(advice, &choice);
+    proposal_build_plan(&advice->proposal, &choice, &plan);
+    const struct advise_cells before = simulate_as_alone(advice, &current_plan);
+    const struct advise_cells after = simulate_as_alone(advice, &plan);
+    const struct advice_output_test test = {&current_plan, &plan, &before, &after,
+                                            ADVISE_MOST_RUNS};
 
     for (uint32_t job = 0; job < advice->job.fleet.n_jobs; job++) {
         advice->job.input.accepts_duplicates = accepts_duplicates[job];
-        adds[job] |= advice_find_added_output(advice, &before, &after, job) != 0;
+        adds[job] |= advice_test_output(advice, &test, job) != 0;
     }
     advice->job.input.accepts_duplicates = has_accepted;
+    hazard_report_release(&current_plan);
+    hazard_report_release(&plan);
 }

@@ -9,8 +9,9 @@
 
 // --- what the runs show --------------------------------------------------------------------------
 
-unsigned advice_find_added_output(const struct advice *advice, const struct advise_cells *current,
-                                  const struct advise_cells *cells, uint32_t job)
+// Returns the failure types under which the runs of one job clearly add wrong output.
+static unsigned find_clear_rises(const struct advice *advice, const struct advise_cells *current,
+                                 const struct advise_cells *cells, uint32_t job)
 {
     const uint64_t accepted_causes = advise_accepted_causes(&advice->job);
     struct choice_cell before[SCENARIO_FAILURE_COUNT] = {{0}};
@@ -33,16 +34,87 @@ unsigned advice_find_added_output(const struct advice *advice, const struct advi
     return types;
 }
 
-bool advice_adds_output(const struct advice *advice, const struct advise_cells *cells)
+// A second failure after a recovery can damage the output of any job, but only in rare runs.
+static bool brings_in_second_recovery(const struct advice *advice,
+                                      const struct advice_output_test *test)
 {
-    const struct advise_cells *current = &advice->rows[ADVICE_CURRENT].cells;
+    const struct scenario *scenario = &advice->job.scenario;
 
-    for (uint32_t job = 0; job < advice->job.fleet.n_jobs; job++) {
-        if (advice_find_added_output(advice, current, cells, job) != 0) {
-            return true;
+    return scenario->config.n_faults > scenario_count_kept_faults(scenario) &&
+           !advise_has_history(&advice->job) && advice_recovers_with(advice, test->plan) &&
+           !advice_recovers_with(advice, test->current_plan);
+}
+
+// Returns the failure types under which the runs of one job are too few to tell.
+static unsigned find_doubts(const struct advice *advice, const struct advice_output_test *test,
+                            uint32_t job)
+{
+    const struct rating_terms terms = {.accepted_causes = advise_accepted_causes(&advice->job),
+                                       .measures = RATING_ONLY(RATING_WRONG)};
+    const bool is_limited = hazard_find_limit(&advice->job.context) != NULL;
+    unsigned types = 0;
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct advise_cell *cell = test->cells->of[type];
+
+        if (type == NONE || cell == NULL || cell->runs >= test->most_runs) {
+            continue;
+        }
+        const struct rating_cell before =
+            advise_cell_sample(&advice->job, test->current->of[type], job);
+        const struct rating_cell after = advise_cell_sample(&advice->job, cell, job);
+        const struct rating_change change =
+            rating_of_change(&before, &after, 1, terms).of[RATING_WRONG];
+
+        if (change.may_rise_far || (is_limited && change.after > change.before) ||
+            (type == SCENARIO_FAILURE_SCENARIO && brings_in_second_recovery(advice, test))) {
+            types |= ADVISE_ONLY(type);
         }
     }
-    return false;
+    return types;
+}
+
+unsigned advice_test_output(struct advice *advice, const struct advice_output_test *test,
+                            uint32_t job)
+{
+    unsigned types = find_clear_rises(advice, test->current, test->cells, job);
+    const unsigned doubts = types == 0 ? find_doubts(advice, test, job) : 0;
+    const struct advise_variant before = {.plan = test->current_plan, .runs = test->most_runs};
+    const struct advise_variant after = {.plan = test->plan, .runs = test->most_runs};
+
+    // One clear rise settles it, so the types get their runs one by one.
+    for (enum scenario_failure_type type = 0; types == 0 && type < SCENARIO_FAILURE_COUNT; type++) {
+        if ((doubts & ADVISE_ONLY(type)) != 0) {
+            struct advise_cells current = *test->current;
+            const struct advise_cells cells =
+                advise_simulate(&advice->job, &after, ADVISE_ONLY(type));
+
+            current.of[type] = advise_simulate(&advice->job, &before, ADVISE_ONLY(type)).of[type];
+            types = find_clear_rises(advice, &current, &cells, job);
+        }
+    }
+    return types;
+}
+
+unsigned advice_find_added_output(struct advice *advice, const struct hazard_report *plan,
+                                  const struct advise_cells *cells)
+{
+    const struct advice_row *current = &advice->rows[ADVICE_CURRENT];
+    const struct advice_output_test test = {&current->plan, plan, &current->cells, cells,
+                                            advise_most_runs(&advice->job)};
+    unsigned types = 0;
+
+    for (uint32_t job = 0; types == 0 && job < advice->job.fleet.n_jobs; job++) {
+        types = advice_test_output(advice, &test, job);
+    }
+    return types;
+}
+
+bool advice_adds_output(struct advice *advice, const struct hazard_report *plan,
+                        const struct advise_cells *cells)
+{
+    return advice_find_risk(advice, plan) != ADVICE_NO_RISK ||
+           advice_find_added_output(advice, plan, cells) != 0;
 }
 
 // --- what no run needs to show -------------------------------------------------------------------

@@ -21,6 +21,13 @@ static void explain_omission(const struct advice *advice, struct hazard_finding 
                        finding->hazard->enables_recovery
                            ? "job recovery would need a fix that slows every run"
                            : choice_step_reason(step));
+    } else if (step == CHOICE_ADDS_WRONG_OUTPUT && finding->hazard->enables_recovery) {
+        (void)snprintf(finding->message, sizeof(finding->message),
+                       "Job recovery is left out, because the job could then finish with wrong "
+                       "output%s%s.",
+                       failure != SCENARIO_FAILURE_NONE ? " " : "",
+                       failure != SCENARIO_FAILURE_NONE ? scenario_failure_occasion(failure).text
+                                                        : "");
     } else if (step != CHOICE_NOT_COMPARED) {
         (void)snprintf(finding->message + size, sizeof(finding->message) - size,
                        " Its fix is left out, because %s.",

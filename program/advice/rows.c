@@ -201,6 +201,7 @@ void advice_measure_row(struct advice *advice, enum advice_row_id id)
         advice, (struct advise_variant){.plan = &row->plan, .compacts = id == ADVICE_COMPACTED},
         row);
     row->is_repeated = false;
+    row->rare_output_types = 0;
     row->step = CHOICE_NOT_COMPARED;
     for (enum advice_row_id other = 0; id < ADVICE_CURRENT && other < id; other++) {
         row->is_repeated |= advice->rows[other].is_measured && advice_rows_agree(advice, other, id);
@@ -291,10 +292,33 @@ static bool add_drains(struct advice *advice)
     return counts[drain].wrong > 0;
 }
 
+// Where faults of the scenario hit every run, chance moves the means of a few runs by more than the
+// margins of the rule. So a choice needs many runs to displace one that is preferred.
+static bool add_runs_of_rivals(struct advice *advice)
+{
+    const uint32_t many = advise_many_runs(&advice->job);
+    bool has_rival = false;
+    bool has_added = false;
+
+    for (enum advice_row_id id = 0; id < advice->chosen; id++) {
+        has_rival |= advice->rows[id].step > CHOICE_ADDS_WRONG_OUTPUT &&
+                     !advice_rows_agree(advice, id, advice->chosen);
+    }
+    has_rival &= scenario_count_kept_faults(&advice->job.scenario) > 0;
+    for (enum scenario_failure_type type = 0; has_rival && type < SCENARIO_FAILURE_COUNT; type++) {
+        if (advice->runs[type] > 0 && advice->runs[type] < many) {
+            advice->runs[type] = many;
+            has_added = true;
+        }
+    }
+    return has_added;
+}
+
 // In this order, the first drains share their beginnings with the other types.
 bool advice_add_runs(struct advice *advice)
 {
-    return (advice_can_be_checked(advice) && add_runs_of_bless(advice)) || add_drains(advice);
+    return add_runs_of_rivals(advice) ||
+           (advice_can_be_checked(advice) && add_runs_of_bless(advice)) || add_drains(advice);
 }
 
 void advice_confirm_harm(struct advice *advice)

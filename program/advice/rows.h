@@ -10,7 +10,8 @@
 // Sets `runs`, from the job and from the runs of the first row.
 void advice_count_runs(struct advice *advice);
 // Tests the chosen row with more runs, such as those of `bless`, and raises `runs` for the types
-// under which they show a bad outcome that its own runs lack. Returns whether there is one.
+// under which they show a bad outcome that its own runs lack, or if the choice may
+// rest on chance. Returns whether it has raised any.
 bool advice_add_runs(struct advice *advice);
 // Simulates options as often as a row, and fills the figures of `row`.
 void advice_fill_row(struct advice *advice, struct advise_variant variant, struct advice_row *row);
@@ -35,11 +36,22 @@ void advice_confirm_harm(struct advice *advice);
 // table.c: the comment that suppresses RECOVERY-OFF and so holds fixes back, or NULL.
 const struct config_allowance *advice_find_holding_comment(const struct advice *advice);
 
-// output.c: whether the runs of some job add wrong output to those of the row ADVICE_CURRENT.
-bool advice_adds_output(const struct advice *advice, const struct advise_cells *cells);
-// The set of the failure types under which one job's runs add it to these.
-unsigned advice_find_added_output(const struct advice *advice, const struct advise_cells *current,
-                                  const struct advise_cells *cells, uint32_t job);
+// output.c: the runs of some options, and of the job with its indispensable fixes.
+struct advice_output_test {
+    const struct hazard_report *current_plan, *plan;
+    const struct advise_cells *current, *cells;
+    uint32_t most_runs; // of a failure type whose cells leave a doubt
+};
+
+// Returns failure types under which the options add wrong output to one job. It can make runs.
+unsigned advice_test_output(struct advice *advice, const struct advice_output_test *test,
+                            uint32_t job);
+// The same for the row ADVICE_CURRENT, and for any job.
+unsigned advice_find_added_output(struct advice *advice, const struct hazard_report *plan,
+                                  const struct advise_cells *cells);
+// Whether a plan adds wrong output to that row, by a rule or by its runs.
+bool advice_adds_output(struct advice *advice, const struct hazard_report *plan,
+                        const struct advise_cells *cells);
 
 // search.c: returns the recipe with those fixes of `start` that add no wrong output.
 struct advice_recipe advice_search(struct advice *advice, struct advice_recipe start);

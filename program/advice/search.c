@@ -127,15 +127,17 @@ static struct advise_cells simulate(const struct search *search, struct advice_r
 // and the other types then need no runs.
 static unsigned find_rises(struct search *search, struct advice_recipe recipe)
 {
-    const struct advice *advice = search->advice;
     const unsigned sets[] = {search->suspects, ALL_TYPES};
+    struct hazard_report plan = {0};
     unsigned types = 0;
 
+    (void)advice_build_plan(search->advice, recipe, &plan);
     for (size_t i = 0; types == 0 && i < sizeof(sets) / sizeof(sets[0]); i++) {
         const struct advise_cells cells = simulate(search, recipe, sets[i], 0);
 
-        types = advice_find_added_output(advice, &advice->rows[ADVICE_CURRENT].cells, &cells, 0);
+        types = advice_find_added_output(search->advice, &plan, &cells);
     }
+    hazard_report_release(&plan);
     search->suspects |= types;
     return types;
 }

@@ -211,12 +211,11 @@ static bool is_detour(const struct advice *advice, const struct advice_row *row)
 }
 
 // Some of the options must pass the first test of the choice, like all of them.
-static bool is_safe_stop(const struct advice *advice, const struct hazard_report *part,
+static bool is_safe_stop(struct advice *advice, const struct hazard_report *part,
                          const struct advice_row *row)
 {
-    return row->slowdown <= STATS_SLOWDOWN_MAX &&
-           advice_find_risk(advice, part) == ADVICE_NO_RISK &&
-           !advice_adds_output(advice, &row->cells) && !is_detour(advice, row);
+    return row->slowdown <= STATS_SLOWDOWN_MAX && !is_detour(advice, row) &&
+           !advice_adds_output(advice, part, &row->cells);
 }
 
 bool advice_is_harmless(struct advice *advice, const struct hazard_report *part)

@@ -82,7 +82,8 @@ static void fill_choices(const struct advice *advice, struct choices *choices)
             // Some fixes accept a delay to prevent failures that are too rare for these runs.
             .delay = id != ADVICE_CURRENT ? weighed.delay : 0,
             .risks_output =
-                row->is_measured && advice_find_risk(advice, &row->plan) != ADVICE_NO_RISK,
+                row->is_measured && (row->rare_output_types != 0 ||
+                                     advice_find_risk(advice, &row->plan) != ADVICE_NO_RISK),
             .is_candidate = row->is_measured && row->step != CHOICE_HARMFUL_TUNING,
             .step = row->step,
             .cell = row->failure};
@@ -143,7 +144,7 @@ static bool take_free_gain(struct advice *advice)
 }
 
 // The current row does itself no harm, so there is always a choice.
-static void choose_among_rows(struct advice *advice)
+static void apply_rule(struct advice *advice)
 {
     struct choices choices;
 
@@ -151,11 +152,29 @@ static void choose_among_rows(struct advice *advice)
     advice->chosen = (enum advice_row_id)choose(choices.rows, CANDIDATES, SCENARIO_FAILURE_COUNT,
                                                 ADVICE_CURRENT);
     for (enum advice_row_id id = 0; id < CANDIDATES; id++) {
-        advice->rows[id].step = choices.rows[id].step;
-        advice->rows[id].failure = (enum scenario_failure_type)choices.rows[id].cell;
+        struct advice_row *row = &advice->rows[id];
+
+        row->step = choices.rows[id].step;
+        row->failure = (enum scenario_failure_type)choices.rows[id].cell;
+        for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+            row->failure = (row->rare_output_types & ADVISE_ONLY(type)) != 0 ? type : row->failure;
+        }
     }
     // Changes that are too small to be clear could lead in a circle.
     for (uint32_t n = 0; n < CANDIDATES && take_free_gain(advice); n++) {
+    }
+}
+
+// Only a row that would be chosen is worth the runs that settle a doubt about its output.
+static void choose_among_rows(struct advice *advice)
+{
+    for (apply_rule(advice); advice->chosen != ADVICE_CURRENT; apply_rule(advice)) {
+        struct advice_row *chosen = &advice->rows[advice->chosen];
+
+        chosen->rare_output_types = advice_find_added_output(advice, &chosen->plan, &chosen->cells);
+        if (chosen->rare_output_types == 0) {
+            return;
+        }
     }
 }
 
@@ -230,8 +249,7 @@ static void measure_safe_rows(struct advice *advice)
     }
     // If every run that finishes is wrong, a search could keep only the fixes that hardly help.
     if (advice_is_wrong_anyway(advice) ||
-        (advice_find_risk(advice, &start->plan) == ADVICE_NO_RISK &&
-         !advice_adds_output(advice, &start->cells))) {
+        !advice_adds_output(advice, &start->plan, &start->cells)) {
         return;
     }
     const struct advice_recipe safe = advice_search(advice, start->recipe);
@@ -325,21 +343,23 @@ static enum advice_row_id place_accepting_row(struct advice *advice)
 }
 
 // Without more wrong output, the owner would have nothing to weigh the gain against.
-static bool needs_owner(const struct advice *advice)
+static bool needs_owner(struct advice *advice)
 {
     const struct advice_row *chosen = &advice->rows[advice->chosen];
     const struct advice_row *other = &advice->rows[advice->with_duplicates];
-    bool adds_output = advice_find_risk(advice, &other->plan) != ADVICE_NO_RISK ||
-                       advice_adds_output(advice, &other->cells);
     struct choices choices;
 
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        adds_output |= advice_rate_output(advice, chosen, other, type).state == CLAIM_WORSE;
-    }
     fill_choices(advice, &choices);
-    return adds_output &&
-           choice_needs_owner(&choices.rows[advice->chosen], &choices.rows[advice->with_duplicates],
-                              SCENARIO_FAILURE_COUNT);
+    if (!choice_needs_owner(&choices.rows[advice->chosen], &choices.rows[advice->with_duplicates],
+                            SCENARIO_FAILURE_COUNT)) {
+        return false;
+    }
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        if (advice_rate_output(advice, chosen, other, type).state == CLAIM_WORSE) {
+            return true;
+        }
+    }
+    return advice_adds_output(advice, &other->plan, &other->cells);
 }
 
 // --- the rows that are only shown ----------------------------------------------------------------

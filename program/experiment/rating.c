@@ -133,6 +133,14 @@ static bool has_clearly_more(const struct tally *tally, enum side side)
     return own > other && gsl_cdf_binomial_P(other, 0.5, own + other) <= SIGN_TEST_LEVEL;
 }
 
+// The upper confidence limit of the rise, at the level of the sign test.
+static double largest_rise_of(const struct tally *tally, double rise)
+{
+    const double error = sqrt(tally->only[BEFORE] + tally->only[AFTER]) / tally->runs[AFTER];
+
+    return rise + gsl_cdf_ugaussian_Qinv(SIGN_TEST_LEVEL) * error;
+}
+
 static struct rating_change rate_share(const struct tally *tally)
 {
     const uint64_t n_before = tally->runs[BEFORE];
@@ -145,8 +153,9 @@ static struct rating_change rate_share(const struct tally *tally)
         tally->measure == RATING_WRONG &&
         CLEAR_RISE_ONE_IN * (tally->bad[AFTER] * n_before) >
             CLEAR_RISE_ONE_IN * (tally->bad[BEFORE] * n_after) + n_before * n_after;
-    struct rating_change change = {CLAIM_UNCLEAR, tally->bad[BEFORE] / (double)n_before,
-                                   tally->bad[AFTER] / (double)n_after};
+    struct rating_change change = {.state = CLAIM_UNCLEAR,
+                                   .before = tally->bad[BEFORE] / (double)n_before,
+                                   .after = tally->bad[AFTER] / (double)n_after};
 
     if (rises_far || has_clearly_more(tally, AFTER)) {
         change.state = CLAIM_WORSE;
@@ -154,6 +163,9 @@ static struct rating_change rate_share(const struct tally *tally)
         change.state = CLAIM_BETTER;
     } else if (tally->only[BEFORE] + tally->only[AFTER] == 0) {
         change.state = CLAIM_SAME;
+    } else if (change.after > change.before) {
+        change.may_rise_far =
+            CLEAR_RISE_ONE_IN * largest_rise_of(tally, change.after - change.before) > 1;
     }
     return change;
 }
@@ -204,9 +216,10 @@ static struct rating_change rate_cost(const struct stats_comparison *comparison,
     if (difference->n == 0) {
         return (struct rating_change){0};
     }
-    return (struct rating_change){
-        claim_is_clear(&claim) && is_negligible ? CLAIM_SAME : claim.state,
-        difference->baseline_mean, difference->baseline_mean + difference->mean};
+    return (struct rating_change){.state = claim_is_clear(&claim) && is_negligible ? CLAIM_SAME
+                                                                                   : claim.state,
+                                  .before = difference->baseline_mean,
+                                  .after = difference->baseline_mean + difference->mean};
 }
 
 // --- the whole change ----------------------------------------------------------------------------

@@ -41,6 +41,8 @@ struct rating_terms {
 struct rating_change {
     enum claim_state state; // CLAIM_UNKNOWN for a measure that was not rated
     double before, after;   // in the runs that were compared
+    // Of a share that has risen, but not clearly: the runs do not rule out a rise of five points.
+    bool may_rise_far;
 };
 
 struct rating {

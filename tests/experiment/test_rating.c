@@ -83,6 +83,22 @@ static void over_five_points_more_wrong_output_need_no_test(void **state)
     assert_int_equal(rate().of[RATING_WRONG].state, CLAIM_WORSE);
 }
 
+static void an_unclear_rise_is_in_doubt_if_it_may_be_over_five_points(void **state)
+{
+    (void)state;
+    begin(MINUTE_NS, MINUTE_NS);
+    spoil(&after, 0, 4, MODEL_OUTCOME_WRONG_OUTPUT);
+    assert_false(rate().of[RATING_WRONG].may_rise_far);
+    spoil(&after, 0, 5, MODEL_OUTCOME_WRONG_OUTPUT);
+    assert_true(rate().of[RATING_WRONG].may_rise_far);
+    // If many runs change in both directions, the smallest rise is in doubt.
+    spoil(&before, 100, 20, MODEL_OUTCOME_WRONG_OUTPUT);
+    spoil(&after, 0, 20, MODEL_OUTCOME_WRONG_OUTPUT);
+    assert_false(rate().of[RATING_WRONG].may_rise_far);
+    spoil(&after, 0, 21, MODEL_OUTCOME_WRONG_OUTPUT);
+    assert_true(rate().of[RATING_WRONG].may_rise_far);
+}
+
 static void a_history_counts_the_runs_that_meet_a_failure(void **state)
 {
     (void)state;
@@ -154,6 +170,7 @@ int main(int argc, char **argv)
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test(seven_added_runs_are_clear_and_six_are_not),
         cmocka_unit_test(over_five_points_more_wrong_output_need_no_test),
+        cmocka_unit_test(an_unclear_rise_is_in_doubt_if_it_may_be_over_five_points),
         cmocka_unit_test(a_history_counts_the_runs_that_meet_a_failure),
         cmocka_unit_test(outcomes_come_before_costs),
         cmocka_unit_test(a_few_seconds_of_an_hour_are_the_same),

@@ -9,24 +9,10 @@
 
 // --- its size ------------------------------------------------------------------------------------
 
-// Each kind has its size in the row that shows it most often.
-static const struct advice_damage *find_damage(const struct advice *advice,
-                                               enum advice_damage_kind kind)
-{
-    const struct advice_damage *chosen = &advice->rows[advice->chosen].damage;
-    const struct advice_damage *written = &advice->rows[ADVICE_AS_WRITTEN].damage;
-    const struct advice_damage *found =
-        chosen->of[kind].runs >= written->of[kind].runs ? chosen : written;
-
-    return found->of[kind].runs == 0 && advice_asks_to_decide(advice)
-               ? &advice->rows[advice->with_duplicates].damage
-               : found;
-}
-
 static void describe_size(const struct advice *advice, enum advice_damage_kind kind,
                           struct util_text *text)
 {
-    const struct advice_damage *damage = find_damage(advice, kind);
+    const struct advice_damage *damage = &advice->rows[advice->chosen].damage;
     const struct advice_damage_size *size = &damage->of[kind];
 
     if (size->runs == 0) {

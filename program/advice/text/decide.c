@@ -41,14 +41,6 @@ static bool adds_fix(const struct advice *advice, const struct hazard *rule)
            hazard_report_find(&advice->plan, rule) == NULL;
 }
 
-static bool recovers_with(const struct advice *advice, enum advice_row_id id)
-{
-    struct hazard_context context = advice->job.context;
-
-    context.applied = &advice->rows[id].plan;
-    return hazard_recovers(&(struct hazard_check){.context = &context});
-}
-
 // The fixes that have no name of their own. Those that another fix brings in go with that one.
 static uint32_t count_other_fixes(const struct advice *advice, const struct hazard **last)
 {
@@ -72,7 +64,8 @@ static uint32_t count_other_fixes(const struct advice *advice, const struct haza
 void advice_name_further_fixes(const struct advice *advice, struct util_text *text)
 {
     const bool adds_recovery =
-        recovers_with(advice, advice->with_duplicates) && !recovers_with(advice, advice->chosen);
+        advice_recovers_with(advice, &advice->rows[advice->with_duplicates].plan) &&
+        !advice_recovers_with(advice, &advice->plan);
     const struct hazard *other = NULL;
     const uint32_t n_others = adds_recovery ? 0 : count_other_fixes(advice, &other);
     const char *names[5];
@@ -242,7 +235,7 @@ static bool may_be_resubmitted(const struct advice *advice)
 
 static void describe_declining(const struct advice *advice, struct util_text *text)
 {
-    util_text_format(text, "If they do harm, %s%s.",
+    util_text_format(text, "If duplicates do harm, %s%s.",
                      advice->plan.n_findings > 0 ? "set only the options above"
                                                  : "keep the current options",
                      advice_trades_failures(advice) ? ", and let the job fail" : "");
@@ -281,6 +274,7 @@ void advice_add_question(const struct advice *advice, enum document_kind kind,
     document_add(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, NULL, &text);
     util_text_add(&text, "If duplicates do no harm, run:");
     advice_add_offer(advice, advice->with_duplicates, NULL, &text, document);
+    advice_offer_fewer_duplicates(advice, document);
     describe_declining(advice, &text);
     document_add(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, NULL, &text);
 }

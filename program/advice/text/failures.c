@@ -181,6 +181,14 @@ static bool shows_line(const struct advice *advice, const struct table *table, u
     if (line == EACH_RUN) {
         return before->month.runs > 0 && after->month.runs > 0;
     }
+    const struct scenario *scenario = &advice->job.scenario;
+
+    // Without an added failure, such a scenario has exactly its own faults.
+    if (line == SCENARIO_FAILURE_NONE && advice_has_type(advice, SCENARIO_FAILURE_SCENARIO) &&
+        advice->job.fleet.simulate == NULL &&
+        scenario_count_kept_faults(scenario) == scenario->config.n_faults) {
+        return false;
+    }
     return advice_has_type(advice, line) || before->counts[line].bad + after->counts[line].bad > 0;
 }
 

@@ -124,22 +124,27 @@ static bool needs_comment(const struct advice *advice, const struct hazard_findi
             (omission != CHOICE_NOT_COMPARED && advice_asks_to_decide(advice)));
 }
 
+bool advice_comments_on(const struct advice *advice, const struct hazard *rule)
+{
+    const struct hazard_finding *risk = hazard_report_find(&advice->risks, rule);
+
+    return advice_guards_output(advice) &&
+           (!advice_is_wrong_anyway(advice) || advice_asks_to_decide(advice)) && risk != NULL &&
+           needs_comment(advice, risk);
+}
+
 void advice_describe_comments(const struct advice *advice, struct util_text *text)
 {
     const bool saves_only_work =
         advice_offers_duplicates(advice) && !advice_trades_failures(advice);
     const char *reason = saves_only_work ? KEPT_LOSSES_REASON : KEPT_FAILURES_REASON;
 
-    if (!advice_guards_output(advice) ||
-        (advice_is_wrong_anyway(advice) && !advice_asks_to_decide(advice))) {
-        return;
-    }
     for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
         const struct hazard *rule = advice->risks.findings[i].hazard;
         const bool is_sink = rule == hazard_find("SINK-TWICE");
         char comment[HAZARD_TEXT_SIZE];
 
-        if (needs_comment(advice, &advice->risks.findings[i]) &&
+        if (advice_comments_on(advice, rule) &&
             hazard_report_find(&advice->risks, rule) == &advice->risks.findings[i] &&
             hazard_allowance_text(&advice->job.context, rule, is_sink,
                                   is_sink ? "no more duplicates than today" : reason, comment)) {
@@ -178,6 +183,43 @@ static void describe_offer(const struct advice *advice, enum advice_row_id id,
     } else if (hazard_can_duplicate(&advice->job.context.job)) {
         util_text_add(text, " Duplicate rows are rare, but possible.");
     }
+}
+
+// Whether job recovery causes most of the duplicates that the decision is about, and a comment can
+// keep it out of the accepted options.
+static bool can_omit_recovery(const struct advice *advice)
+{
+    const struct advice_row *with = &advice->rows[advice->with_duplicates];
+    const struct advice_row *without = &advice->rows[ADVICE_NO_RECOVERY];
+    const enum scenario_failure_type worst =
+        advice_find_largest(advice, advice->with_duplicates, ADVICE_SILENT);
+    const struct choice_shares shares = choice_mean(without->counts, SCENARIO_FAILURE_COUNT);
+
+    return without->is_measured && advice_trades_failures(advice) &&
+           advice_recovers_with(advice, &with->plan) && !advice_recovers_with(advice, NULL) &&
+           advice_rate_output(advice, with, without, worst).state == CLAIM_BETTER &&
+           2 * shares.silent < choice_mean(with->counts, SCENARIO_FAILURE_COUNT).silent &&
+           2 * shares.failed <
+               choice_mean(advice->rows[advice->chosen].counts, SCENARIO_FAILURE_COUNT).failed;
+}
+
+void advice_offer_fewer_duplicates(const struct advice *advice, struct document *document)
+{
+    const struct hazard_context *context = &advice->job.context;
+    struct util_text lead = {0};
+    char comment[HAZARD_TEXT_SIZE];
+
+    if (!can_omit_recovery(advice) || !hazard_allowance_text(context, hazard_find("RECOVERY-OFF"),
+                                                             false, KEPT_LOSSES_REASON, comment)) {
+        return;
+    }
+    util_text_add(&lead, "Most of those duplicates come from job recovery, and you can omit it.");
+    describe_offer(advice, ADVICE_NO_RECOVERY, &lead);
+    util_text_add(&lead, " To accept only that, add this line to ");
+    util_shown(&lead, hazard_allowance_path(context));
+    util_text_add(&lead, " before you run the command:");
+    document_add(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, NULL, &lead);
+    document_format(document, DOCUMENT_CODE, DOCUMENT_SHORTEST, "%s\n", comment);
 }
 
 // Whether the user has chosen against duplicates with this comment.

@@ -21,10 +21,8 @@
 static void describe_action(const struct advice *advice, const char *subject,
                             struct util_text *text)
 {
-    const struct hazard_context context = advice_context_with_plan(advice);
     const bool disables =
-        hazard_recovers(&(struct hazard_check){.context = &advice->job.context}) &&
-        !hazard_recovers(&(struct hazard_check){.context = &context});
+        advice_recovers_with(advice, NULL) && !advice_recovers_with(advice, &advice->plan);
     const bool tunes = advice_has_tuning(advice) && advice->plan.n_findings > 0;
     const uint32_t n_fixes = proposal_count_fixes(&advice->plan);
 

@@ -71,17 +71,12 @@ static bool is_settled(const struct advice *advice, const struct hazard_finding 
 // The decision has the figures of such a fix, and the comments that decline it name its rule.
 static bool is_part_of_decision(const struct advice *advice, const struct hazard *rule)
 {
-    struct util_text comments = {0};
-
-    advice_describe_comments(advice, &comments);
-    const bool is_named = strstr(util_text_string(&comments), rule->name) != NULL;
-
-    util_text_release(&comments);
-    return is_named && advice_asks_to_decide(advice) &&
+    return advice_asks_to_decide(advice) && advice_comments_on(advice, rule) &&
            hazard_report_find(&advice->rows[advice->with_duplicates].plan, rule) != NULL;
 }
 
-// A fix that is left out matters if its rule can fail the job or harm its output.
+// A fix that is left out matters if its rule can fail the job or harm its output. Users expect job
+// recovery, so its absence needs a reason unless a decision is about it.
 static bool is_warning(const struct advice *advice, const struct hazard_finding *risk)
 {
     const struct hazard *rule = risk->hazard;
@@ -90,6 +85,8 @@ static bool is_warning(const struct advice *advice, const struct hazard_finding 
 
     return risk->severity != HAZARD_NOTE && !is_measured(advice, rule) &&
            (omission == CHOICE_NOT_COMPARED || omission == CHOICE_SLOWS_JOB ||
+            (omission == CHOICE_ADDS_WRONG_OUTPUT && rule->enables_recovery &&
+             !advice_asks_to_decide(advice)) ||
             (rule->impact <= HAZARD_FAILED_JOB && !is_part_of_decision(advice, rule)));
 }
 

@@ -93,6 +93,10 @@ void advice_describe_command(const struct advice *advice, enum advice_row_id id,
 bool advice_trades_failures(const struct advice *advice);
 // Appends the comments with which a choice against duplicates passes CI.
 void advice_describe_comments(const struct advice *advice, struct util_text *text);
+// Whether one of them names this rule.
+bool advice_comments_on(const struct advice *advice, const struct hazard *rule);
+// Adds the way to accept a decision without job recovery, if that avoids most of its duplicates.
+void advice_offer_fewer_duplicates(const struct advice *advice, struct document *document);
 // The outcomes that `expect` must also allow, as in "failed, hung"; or NULL.
 const char *advice_missing_outcomes(const struct advice *advice);
 // Whether the user must act on a risk: an error that no option fixes, or a fix that is held back.

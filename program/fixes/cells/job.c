@@ -257,12 +257,22 @@ uint32_t advise_few_runs(const struct advise_job *job)
 
 // The runs of several jobs are pooled. Their share has few steps, so that a further job seldom
 // makes the stored runs of the others useless.
-uint32_t advise_many_runs(const struct advise_job *job)
+static uint32_t share_runs(const struct advise_job *job, uint32_t runs)
 {
     const uint32_t n = job->fleet.n_jobs;
-    const uint32_t share = ADVISE_MANY_RUNS / (n >= 10 ? 10 : n >= 2 ? 2 : 1);
+    const uint32_t share = runs / (n >= 10 ? 10 : n >= 2 ? 2 : 1);
 
     return share > advise_few_runs(job) ? share : advise_few_runs(job);
+}
+
+uint32_t advise_many_runs(const struct advise_job *job)
+{
+    return share_runs(job, ADVISE_MANY_RUNS);
+}
+
+uint32_t advise_most_runs(const struct advise_job *job)
+{
+    return share_runs(job, ADVISE_MOST_RUNS);
 }
 
 uint32_t advise_variant_runs(const struct advise_job *job, const struct advise_variant *variant)

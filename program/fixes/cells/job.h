@@ -13,6 +13,7 @@
 
 #define ADVISE_RUNS 40u       // of a cell, unless the user asks for more
 #define ADVISE_MANY_RUNS 200u // where rare outcomes decide
+#define ADVISE_MOST_RUNS 1000u // where those leave a doubt
 #define ADVISE_FLEET_RUNS 20u // the fewest for each of several jobs
 
 enum advise_status {
@@ -146,6 +147,8 @@ void advise_job_execute(struct advise_job *job, struct experiment_table *table);
 // The runs of a cell, and those of one in which rare outcomes decide.
 uint32_t advise_few_runs(const struct advise_job *job);
 uint32_t advise_many_runs(const struct advise_job *job);
+// Those of a cell whose result is still too close to a limit.
+uint32_t advise_most_runs(const struct advise_job *job);
 // The runs of a variant's cells.
 uint32_t advise_variant_runs(const struct advise_job *job, const struct advise_variant *variant);
 // Whether a single job starts at random or on a schedule in a history, which then counts as a rate.

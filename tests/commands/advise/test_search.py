@@ -11,14 +11,15 @@ from support import SAFE, Case, unwrapped
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
+RECOVERY = 'execution.batch.job-recovery.enabled'
 RESTARTS = 'restart-strategy.type'
 TOLERATE = 'high-availability.zookeeper.client.tolerate-suspended-connections'
 ACCEPT = ('--accept', 'SINK-TWICE')
-ZOOKEEPER = """high-availability.type: zookeeper
+HA = """high-availability.type: zookeeper
 high-availability.zookeeper.quorum: zookeeper:2181
 high-availability.storageDir: hdfs:///flink/ha
-execution.batch.job-recovery.enabled: true
 """
+ZOOKEEPER = HA + f'{RECOVERY}: true\n'
 LATE_COMMIT = """version: 1
 name: late
 profile: flink-2.4
@@ -33,6 +34,19 @@ job:
     - {name: commit, parallelism: auto, recorded-parallelism: 18, forward: true, commits: true,
        duration: 600 ms, inputs: [{from: write, exchange: pointwise}]}
 """
+SHORT_JOB = """version: 1
+name: short
+profile: %s
+storage: hdfs
+cluster: {workers: 3, slots: 2}
+config-file: short-config.yaml
+job:
+  stages:
+    - {name: read, parallelism: 8, duration: {lognormal: {median: 2 min, sigma: 0.5}},
+       source: {connector: %s, splits: 40}}
+    - {name: write, parallelism: 8, duration: {uniform: {from: 60 s, to: 180 s}}, inputs: [read]}
+"""
+COMMIT = '    - {name: commit, parallelism: %d, duration: %s, sink: %s, inputs: [write]}\n'
 
 
 def options(advice):
@@ -153,6 +167,49 @@ class Search(Decisions):
         costs = {line['rule']: line['cost'] for line in advice['lines']}
         self.assertRegex(costs['RECOVERY-OFF'], r'wrong output in \d\d instead of \d+ of 200')
         self.assertNotIn(f'in {second} instead', costs['NO-RESTART'])
+
+
+class RareOutput(Decisions):
+    def write_job(self, rest, has_ha=True, profile='flink-1.20', source='filesystem'):
+        self.user.write('short.yaml', SHORT_JOB % (profile, source) + rest)
+        self.user.write('short-config.yaml', HA if has_ha else 'high-availability.type: NONE\n')
+
+    def test_a_rise_that_200_runs_leave_in_doubt_needs_consent(self):
+        self.write_job(COMMIT % (1, '10 s', 'iceberg-append'))
+        advice = self.advise('short.yaml', '--no-tune')
+        self.assertIn(figures(advice, 'needs_acceptance', True)['worker-lost'][1], range(1, 7))
+        self.assertNotIn(RESTARTS, options(advice))
+        self.assertIsNotNone(advice['decide'])
+
+    def test_a_limit_holds_back_a_smaller_rise(self):
+        self.write_job(COMMIT % (1, '6 s', 'iceberg-append'))
+        self.assertIn(RESTARTS, options(self.advise('short.yaml', '--no-tune')))
+        self.append('short-config.yaml', '# recoup: limit SINK-TWICE until 2099-01-01, no more\n')
+        self.assertNotIn(RESTARTS, options(self.advise('short.yaml', '--no-tune')))
+
+    def test_check_does_not_blame_the_delay_of_runs_that_no_longer_fail(self):
+        self.write_job(COMMIT % (1, '6 s', 'iceberg-append'))
+        screen = self.text('short.yaml', '--no-tune')
+        self.append('short-config.yaml', '# recoup: limit SINK-TWICE until 2099-01-01, no more\n')
+        self.user.run('bless', 'short.yaml', '--why=Today.')
+        self.user.paste(screen, 'short-config.yaml')
+        self.assertIn('so small a rise can be chance', self.user.run('check', 'short.yaml').stdout)
+
+    def test_two_failures_of_the_scenario_can_rule_out_job_recovery(self):
+        self.write_job('faults: [{at: 40%, kill: jobmanager}, {at: 90%, kill: jobmanager}]\n',
+                       source='kafka')
+        self.assertNotIn(RECOVERY, options(self.advise('short.yaml')))
+        self.assertRegex(unwrapped(self.text('short.yaml')),
+                         "Job recovery is left out, .* wrong output after the scenario's faults")
+
+    def test_a_decision_offers_the_fixes_without_job_recovery(self):
+        self.write_job(COMMIT % (8, '1 s', 'filesystem'), False, 'flink-2.1')
+        offer = self.text('short.yaml', '--no-tune').partition('before you run the command:\n')[2]
+        promised = figures(self.advise('short.yaml', '--no-tune'), 'row', 'no-recovery')
+        self.append('short-config.yaml', offer.splitlines()[0] + '\n')
+        accepted = advised(self.advise('short.yaml', '--no-tune', *ACCEPT))
+        self.assertEqual(accepted, promised)
+        self.assertLess(max(max(counts) for counts in accepted.values()), 5)
 
 
 class UnknownSink(Decisions):
