@@ -436,10 +436,21 @@ static void rate_new_issues(const struct check_paired *paired, struct check_pair
     }
 }
 
+// A few more wrong runs make the outcomes uncertain, but do not undo a clear fall of the bad ones.
+static bool improves(const struct check_paired_type *type, enum scenario_measure measure)
+{
+    const struct stats_shift *bad = &type->comparison.bad;
+
+    return type->ratings[measure] == CHECK_RATING_BETTER ||
+           (measure == SCENARIO_MEASURE_OUTCOME &&
+            type->ratings[measure] == CHECK_RATING_UNCERTAIN && bad->added < bad->removed &&
+            bad->share.clear);
+}
+
 static bool improves_any_type(const struct check_paired *paired, enum scenario_measure measure)
 {
     for (uint32_t i = 0; i < paired->n_types; i++) {
-        if (paired->types[i].ratings[measure] == CHECK_RATING_BETTER) {
+        if (improves(&paired->types[i], measure)) {
             return true;
         }
     }
@@ -454,8 +465,7 @@ static bool is_paid_for(const struct check_paired *paired, const struct check_pa
     const struct stats_difference *cost = check_paired_cost(type, measure);
 
     if (!is_io(measure)) {
-        return measure != SCENARIO_MEASURE_DURATION &&
-               type->ratings[SCENARIO_MEASURE_OUTCOME] == CHECK_RATING_BETTER;
+        return measure != SCENARIO_MEASURE_DURATION && improves(type, SCENARIO_MEASURE_OUTCOME);
     }
     return improves_any_type(paired, SCENARIO_MEASURE_OUTCOME) ||
            (improves_any_type(paired, SCENARIO_MEASURE_LOST_WORK) &&
