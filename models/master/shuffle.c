@@ -15,9 +15,14 @@ static const struct model_input *input_of(const struct model_world *w, uint32_t 
 }
 
 // Of two outputs for one consumer, the pointwise one is released first.
+static bool has_pointwise_output(const struct model_input *input)
+{
+    return input->exchange == RECOUP_POINTWISE || input->is_also_pointwise;
+}
+
 static bool is_released_pointwise(const struct model_world *w, uint32_t edge)
 {
-    return w->edges[edge].exchange == RECOUP_POINTWISE || input_of(w, edge)->is_also_pointwise;
+    return has_pointwise_output(input_of(w, edge));
 }
 
 bool shuffle_is_forward(const struct model_world *w, uint32_t edge)
@@ -28,18 +33,59 @@ bool shuffle_is_forward(const struct model_world *w, uint32_t edge)
                                  &stages[w->edges[edge].consumer], input_of(w, edge));
 }
 
-// As in StreamingJobGraphGenerator.createOrReuseOutput. The number stands for the producing
-// operator, the side output and the partitioner.
-static bool share_output(const struct model_world *w, uint32_t a, uint32_t b)
-{
-    const struct recoup_stage_spec *planned = w->master.stage_specs;
+struct limits {
+    uint32_t parallelism;     // 0: not decided
+    uint32_t max_parallelism; // 0: the job sets none for this stage
+};
 
-    return !w->config->stages[w->edges[a].producer].separate_outputs &&
-           shuffle_is_forward(w, a) == shuffle_is_forward(w, b) &&
-           w->edges[a].exchange == w->edges[b].exchange &&
-           planned[w->edges[a].consumer].parallelism == planned[w->edges[b].consumer].parallelism &&
-           is_released_pointwise(w, a) == is_released_pointwise(w, b) &&
-           input_of(w, a)->output == input_of(w, b)->output;
+// What Flink knows of a stage when it builds the job graph. The model plans a forward stage with
+// its recorded parallelism, but Flink decides that later, together with its producer's.
+static struct limits limits_in_graph(const struct model_config *config,
+                                     const struct model_stage *stage)
+{
+    for (uint32_t k = 0; config->auto_parallelism.enabled && k < stage->n_inputs; k++) {
+        const struct model_stage *producer = &config->stages[stage->inputs[k].stage];
+
+        if (model_is_forward_edge(producer, stage, &stage->inputs[k])) {
+            const bool is_own = stage->max_parallelism != config->auto_parallelism.max;
+
+            return (struct limits){0, is_own ? stage->max_parallelism : 0};
+        }
+    }
+    return (struct limits){stage->parallelism, 0};
+}
+
+static bool have_equal_limits(const struct model_config *config, const struct model_stage *a,
+                              const struct model_stage *b)
+{
+    const struct limits first = limits_in_graph(config, a);
+    const struct limits second = limits_in_graph(config, b);
+
+    return first.parallelism == second.parallelism &&
+           first.max_parallelism == second.max_parallelism;
+}
+
+// Whether the input `x` of stage `a` and the input `y` of stage `b` read one output, as in
+// StreamingJobGraphGenerator.createOrReuseOutput. The number `output` stands for the producing
+// operator, the side output and the partitioner.
+static bool share_output(const struct model_config *config, const struct model_stage *a,
+                         const struct model_input *x, const struct model_stage *b,
+                         const struct model_input *y)
+{
+    const struct model_stage *producer = &config->stages[x->stage];
+
+    return x->stage == y->stage && !producer->separate_outputs && x->output == y->output &&
+           x->exchange == y->exchange && has_pointwise_output(x) == has_pointwise_output(y) &&
+           model_is_forward_edge(producer, a, x) == model_is_forward_edge(producer, b, y) &&
+           have_equal_limits(config, a, b);
+}
+
+static bool edges_share_output(const struct model_world *w, uint32_t a, uint32_t b)
+{
+    const struct model_stage *stages = w->config->stages;
+
+    return share_output(w->config, &stages[w->edges[a].consumer], input_of(w, a),
+                        &stages[w->edges[b].consumer], input_of(w, b));
 }
 
 // Stages with the same inputs get the same parallelism at the same time.
@@ -59,15 +105,11 @@ static enum model_sharing sharing_of(const struct model_config *config, const st
     enum model_sharing sharing = MODEL_SHARING_NONE;
 
     for (const struct model_input *x = a->inputs; x < a->inputs + a->n_inputs; x++) {
-        const struct model_stage *producer = &config->stages[x->stage];
-        const bool is_forward = model_is_forward_edge(producer, a, x);
-
         for (const struct model_input *y = b->inputs; y < b->inputs + b->n_inputs; y++) {
-            if (x->stage != y->stage || x->exchange != y->exchange || x->output != y->output ||
-                producer->separate_outputs || is_forward != model_is_forward_edge(producer, b, y)) {
+            if (!share_output(config, a, x, b, y)) {
                 continue;
             }
-            if (!is_forward && may_differ(a, b)) {
+            if (!model_is_forward_edge(&config->stages[x->stage], a, x) && may_differ(a, b)) {
                 return MODEL_SHARING_UNEVEN;
             }
             sharing = MODEL_SHARING_EVEN;
@@ -142,7 +184,7 @@ static uint32_t group_edges(struct model_world *w, const struct model_world_stag
     for (uint32_t i = 0; i < stage->n_out_edges; i++) {
         uint32_t first = 0;
 
-        while (first < i && !share_output(w, stage->out_edges[first], stage->out_edges[i])) {
+        while (first < i && !edges_share_output(w, stage->out_edges[first], stage->out_edges[i])) {
             first++;
         }
         w->shuffle.outputs[stage->out_edges[i]] = stage->out_edges[first];

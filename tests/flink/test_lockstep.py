@@ -157,6 +157,20 @@ class SharedOutput(Decisions):
             self.assertEqual(self.outcome(*options) == self.REJECTED, is_affected, options)
             self.assertEqual('SHARED-OUTPUT' in self.lint(*options), is_affected, options)
 
+    def test_lint_and_the_runs_agree_on_forward_stages_and_second_outputs(self):
+        read, narrow, wide = self.STAGES
+        first = '{name: first, parallelism: 1, duration: 1 s}'
+        scan = '{name: scan, parallelism: auto, recorded-parallelism: 2, duration: 1 s, ' \
+               'inputs: [first]}'
+        forward = 'forward: true, inputs: [{from: scan, exchange: pointwise}, read]'
+        for inputs, is_affected in ((forward, True), (f'max-parallelism: 16, {forward}', False),
+                                    ('forward: true, inputs: [read]', False),
+                                    ('inputs: [{from: read, also-pointwise: true}]', False)):
+            self.write((read, first, scan, narrow, wide.replace('inputs: [read]', inputs)),
+                       self.LOSS, self.CLUSTER)
+            self.assertEqual(self.outcome() == self.REJECTED, is_affected, inputs)
+            self.assertEqual('SHARED-OUTPUT' in self.lint(), is_affected, inputs)
+
     def test_the_fix_adds_no_subtasks_to_a_stage_without_a_record(self):
         self.write(('{name: read, parallelism: 1, duration: 10 s, output: 40 mb}',
                     '{name: narrow, parallelism: auto, duration: 1 min, inputs: [read]}',

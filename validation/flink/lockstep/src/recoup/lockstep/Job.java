@@ -3,6 +3,7 @@ package recoup.lockstep;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.flink.api.common.JobID;
 import org.apache.flink.configuration.BatchExecutionOptions;
 import org.apache.flink.configuration.Configuration;
@@ -106,9 +107,17 @@ final class Job {
         int capacity = stage(stage).index("capacity");
         boolean isRaised = stage(stage).flag("auto") && capacity > config.get(
                 BatchExecutionOptions.ADAPTIVE_AUTO_PARALLELISM_MAX_PARALLELISM);
-        return inputs(stage).stream().mapToInt(input -> input.index("forward-max"))
+        // Flink rejects an output whose consumers differ in their maximum.
+        return IntStream.concat(IntStream.of(stage),
+                        IntStream.range(0, size()).filter(other -> sharesOutput(stage, other)))
+                .flatMap(each -> inputs(each).stream().mapToInt(in -> in.index("forward-max")))
                 .filter(max -> max > 0).findFirst()
                 .orElse(isRaised ? capacity : JobVertex.MAX_PARALLELISM_DEFAULT);
+    }
+
+    private boolean sharesOutput(int stage, int other) {
+        return inputs(stage).stream().anyMatch(own -> inputs(other).stream()
+                .anyMatch(input -> input.index("output") == own.index("output")));
     }
 
     /** The coordinator of a stage, or null. */
