@@ -95,6 +95,17 @@ static const struct known_issue *find_issue(const char *id)
     return &issues[number - 1];
 }
 
+const char *invariants_hazard_of_root(enum model_root_cause root)
+{
+    size_t i = 0;
+
+    while (issues[i].root != root) {
+        i++;
+        SIM_ALWAYS(i < sizeof(issues) / sizeof(issues[0]));
+    }
+    return issues[i].id;
+}
+
 static bool is_active(const struct model_config *config, const char *hazard)
 {
     int condition = find_issue(hazard)->condition;

@@ -251,6 +251,9 @@ void invariants_check_hang(struct model_world *w);    // L1, L4; sets the run's 
 void invariants_check_snapshot(struct model_world *w, uint32_t stage,
                                const struct recoup_update *update);
 
+// The first known issue with this root cause, which must have one.
+const char *invariants_hazard_of_root(enum model_root_cause root);
+
 // invariants_store.c
 void invariants_check_store(struct model_world *w); // S16, at the end
 // The known issue for which the present JobManager's recovery has failed.

@@ -102,14 +102,8 @@ static bool is_unreported(const struct model_world *w, const struct model_attemp
 // JobManager learns of their partitions again only if it still asks its TaskManagers.
 const char *invariant_failed_recovery_hazard(const struct model_world *w)
 {
-    if (w->master.failure_root == MODEL_ROOT_FORWARD_EDGE) {
-        return "H45";
-    }
-    if (w->master.failure_root == MODEL_ROOT_SHARED_OUTPUT) {
-        return "H56";
-    }
     if (w->master.failure_root != MODEL_ROOT_UNKNOWN) {
-        return w->master.failure_root == MODEL_ROOT_REPORT_RACE ? "H43" : "H44";
+        return invariants_hazard_of_root(w->master.failure_root);
     }
     return invariants_hazard_active(w, "H11") ? "H11" : "H31";
 }

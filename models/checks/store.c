@@ -162,14 +162,14 @@ static void recovery_fails(struct model_world *w, const struct recoup_action *ac
                                         bug == MODEL_ROOT_FORWARD_EDGE ||
                                         bug == MODEL_ROOT_SHARED_OUTPUT;
     if (bug == MODEL_ROOT_FORWARD_EDGE) {
-        invariants_report(w, "R16", "H45",
+        invariants_report(w, "R16", invariants_hazard_of_root(bug),
                           "JobManager %u rejects the recovered partitions of a forward edge",
                           w->master.incarnation);
     } else if (bug == MODEL_ROOT_SHARED_OUTPUT) {
-        invariants_report(w, "R16", "H56", "JobManager %u cannot describe a shared output",
-                          w->master.incarnation);
+        invariants_report(w, "R16", invariants_hazard_of_root(bug),
+                          "JobManager %u cannot describe a shared output", w->master.incarnation);
     } else if (bug == MODEL_ROOT_NEXT_RECOVERY) {
-        invariants_report(w, "S7", "H44",
+        invariants_report(w, "S7", invariants_hazard_of_root(bug),
                           "JobManager %u rejects the log, which has lacked the start of a stage "
                           "since the last failed recovery",
                           w->master.incarnation);
