@@ -20,6 +20,7 @@ struct hazard_bug {
     const char *scenario; // its name in scenarios/bugs/; NULL: the bug is not simulated
     const char *policy;   // "KEY=VALUE" of `hardened` that fixes the scenario; NULL: none does
     const char *policy_limit; // where the policy does not help, in a sentence; may be NULL
+    bool is_absent_from_hardened; // it has no policy, because only Flink's profiles imitate it
 };
 
 // The bug of a known issue that follows `previous`, or its first one for NULL. Returns NULL after

@@ -58,9 +58,14 @@ static void print_bug_help(const struct hazard_bug *bug, struct util_page *page)
     } else {
         util_text_add(page->text, "Recoup does not simulate this bug.");
     }
-    util_text_format(page->text, "\n%-*s%s%s\n", (int)HELP_LABEL_COLUMNS, "Policy",
-                     bug->policy != NULL ? "--set " : "",
-                     bug->policy != NULL ? bug->policy : "No policy of hardened fixes it.");
+    util_text_format(page->text, "\n%-*s", (int)HELP_LABEL_COLUMNS, "Policy");
+    if (bug->policy != NULL) {
+        util_text_format(page->text, "--set %s\n", bug->policy);
+    } else {
+        util_text_add(page->text, bug->is_absent_from_hardened
+                                      ? "None is needed: the profile hardened lacks this bug.\n"
+                                      : "No policy of hardened fixes it.\n");
+    }
     if (bug->policy_limit != NULL) {
         util_page_wrap(page, "", HELP_LABEL_COLUMNS, UTIL_PLAIN, bug->policy_limit);
     }
@@ -142,7 +147,8 @@ static void print_bug(const struct hazard *hazard, const struct hazard_bug *bug,
                          bug->policy_limit != NULL ? " " : "",
                          bug->policy_limit != NULL ? bug->policy_limit : "");
     } else {
-        util_text_add(text, " No policy.\n");
+        util_text_add(text, bug->is_absent_from_hardened ? " The profile `hardened` lacks it.\n"
+                                                         : " No policy.\n");
     }
 }
 

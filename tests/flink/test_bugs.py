@@ -41,8 +41,8 @@ BUG = re.compile(
     rf'Bug {METHOD}(?:, {METHOD})* \(Flink {VERSION}(?: (?:to|and) {VERSION})?\)\. [A-Z].+\. '
     r'Scenario (?:recoup run (bugs/\S+)|Recoup does not simulate this bug\.) '
     r'Policy (?:--set (recoup\.\S+=\S+)(?: It does not help .+\.)?'
-    r'|No policy of hardened fixes it\.)')
-Bug = collections.namedtuple('Bug', 'rule scenario policy')
+    r'|No policy of hardened fixes it\.|(None is needed): the profile hardened lacks this bug\.)')
+Bug = collections.namedtuple('Bug', 'rule scenario policy absence')
 
 
 def recoup(*arguments):
@@ -156,6 +156,12 @@ class Bugs(unittest.TestCase):
         for bug in filter(lambda bug: not bug.policy, self.simulated):
             with self.subTest(bug.scenario):
                 self.assertIn(bug.rule, reported_rules(bug.scenario, *options))
+
+    def test_help_says_whether_hardened_has_a_bug_without_a_policy(self):
+        for bug in filter(lambda bug: not bug.policy, self.simulated):
+            with self.subTest(bug.scenario):
+                rules = reported_rules(bug.scenario, '--set', 'profile=hardened')
+                self.assertEqual(bug.rule not in rules, bool(bug.absence))
 
     def test_no_part_of_a_scenario_can_be_removed(self):
         with tempfile.TemporaryDirectory() as folder:
