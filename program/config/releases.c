@@ -97,3 +97,14 @@ enum flink_exposure flink_exposure_to(const struct flink_defect *defect,
     }
     return exposure;
 }
+
+// Any defect that loses rows weighs more than the one that only fails a job.
+unsigned flink_weigh_defects(struct flink_release release)
+{
+    const unsigned on_rows = flink_exposure_to(&flink_skips_final_commit, release) +
+                             flink_exposure_to(&flink_aborts_transactions, release) +
+                             flink_exposure_to(&flink_spreads_forward_rows, release);
+
+    return on_rows * (FLINK_AFFECTED + 1) +
+           flink_exposure_to(&flink_rejects_shared_outputs, release);
+}

@@ -52,5 +52,7 @@ bool flink_releases_agree(const char *a, const char *b);
 // Whether a release has a defect.
 enum flink_exposure flink_exposure_to(const struct flink_defect *defect,
                                       struct flink_release release);
+// A number that is higher for a release with worse defects.
+unsigned flink_weigh_defects(struct flink_release release);
 
 #endif

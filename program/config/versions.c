@@ -118,23 +118,14 @@ const char *config_image_origin(struct config_reader *reader, const char *path)
 
 // --- deciding ------------------------------------------------------------------------------------
 
-static unsigned count_defects(const struct config_release *release)
-{
-    const struct flink_defect *const defects[] = {
-        &flink_skips_final_commit, &flink_aborts_transactions, &flink_spreads_forward_rows};
-    unsigned n = 0;
-
-    for (size_t i = 0; i < sizeof(defects) / sizeof(defects[0]); i++) {
-        n += flink_exposure_to(defects[i], flink_release_read(release->text));
-    }
-    return n;
-}
-
 // An image or a JAR decides which code runs, whatever flinkVersion says.
 static bool is_worse(const struct config_release *a, const struct config_release *b)
 {
-    return a->is_only_stated != b->is_only_stated ? b->is_only_stated
-                                                  : count_defects(a) >= count_defects(b);
+    if (a->is_only_stated != b->is_only_stated) {
+        return b->is_only_stated;
+    }
+    return flink_weigh_defects(flink_release_read(a->text)) >=
+           flink_weigh_defects(flink_release_read(b->text));
 }
 
 // Returns the most exact release of one weight, or NULL. If two disagree, it returns the worse one,

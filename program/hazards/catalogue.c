@@ -306,6 +306,23 @@ bool hazard_is_simulated(const struct hazard *hazard)
     return hazard->example != NULL || (bug != NULL && bug->scenario != NULL);
 }
 
+const struct hazard *hazard_rejecting(const struct hazard_change *change, struct util_text *reason)
+{
+    const struct hazard *found = NULL;
+    struct util_text unused = {0};
+
+    for (uint32_t i = 0, n = hazard_count(); found == NULL && i < n; i++) {
+        const struct hazard *rule = hazard_at(i);
+
+        if (rule->rejects_change != NULL &&
+            rule->rejects_change(change, reason != NULL ? reason : &unused)) {
+            found = rule;
+        }
+    }
+    util_text_release(&unused);
+    return found;
+}
+
 static bool is_removed_by_policy(const struct hazard_context *context, const struct hazard *hazard)
 {
     char number[HAZARD_NUMBER_SIZE];

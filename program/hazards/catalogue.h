@@ -62,6 +62,17 @@ enum hazard_basis {
 };
 
 struct hazard_check;
+struct util_text;
+
+// A change of a configuration. A part that is zeroed does not change.
+struct hazard_change {
+    const char *key;                              // of the option that changes; may be NULL
+    int64_t before, after;                        // its values
+    int64_t unfixed;                              // its value without the fixes that `before` has
+    bool is_from_advice;                          // `before` is the value with all advised fixes
+    uint64_t heap_before_bytes, heap_after_bytes; // that the JobManager needs
+    uint64_t heap_stated_bytes;                   // 0: the options state none
+};
 
 struct hazard {
     const char *name;    // "K8S-RACE"
@@ -113,6 +124,9 @@ struct hazard {
     bool (*applies)(struct hazard_check *check);
     // A condition that is tested for each setting. May be NULL.
     bool (*applies_to)(struct hazard_check *check, const struct config_setting *setting);
+    // Whether a change brings a risk that neither of its two configurations shows alone. If so, it
+    // appends a sentence to `reason`. May be NULL.
+    bool (*rejects_change)(const struct hazard_change *change, struct util_text *reason);
     // Of a precondition: what the user must check because the files do not show it, as a clause
     // after HAZARD_CHECK_LEAD. NULL if they rule the issue out.
     const char *(*doubt)(struct hazard_check *check);
@@ -224,6 +238,8 @@ bool hazard_applies(const struct hazard_context *context, const struct hazard *h
 // The same, and the finding if it does.
 bool hazard_test(const struct hazard_context *context, const struct hazard *hazard,
                  struct hazard_finding *finding);
+// The first entry that rejects a change, or NULL. `reason` receives its sentence, and may be NULL.
+const struct hazard *hazard_rejecting(const struct hazard_change *change, struct util_text *reason);
 // Whether a scenario fails its JobManager without job recovery, although the job could have it.
 // If so, `warning` receives the message about it.
 bool hazard_forgoes_recovery(const struct scenario *scenario, struct scenario_message *warning);

@@ -50,12 +50,6 @@ bool hazard_heap_fits(const struct hazard_context *context, int64_t pause_ns)
 
 // The size of a split can be wrong by a factor of two, so a change may fill only half of the heap.
 // An option that has nothing to do with the snapshots can still move the need a little.
-bool hazard_heap_has_spare(uint64_t before_bytes, uint64_t after_bytes, uint64_t stated_bytes)
-{
-    const uint64_t limit_bytes = stated_bytes != 0 ? stated_bytes : MODEL_HEAP_ASSUMED_BYTES;
-    return after_bytes <= limit_bytes / 2 || after_bytes <= before_bytes + before_bytes / 20;
-}
-
 struct hazard_heap_words hazard_heap_words(uint64_t needed_bytes, uint64_t stated_bytes)
 {
     struct hazard_heap_words words;

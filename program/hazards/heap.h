@@ -12,8 +12,6 @@ uint64_t hazard_heap_stated_bytes(const struct hazard_context *context);
 uint64_t hazard_heap_limit_bytes(const struct hazard_context *context);
 // Whether the job fits that limit with this snapshot pause.
 bool hazard_heap_fits(const struct hazard_context *context, int64_t pause_ns);
-// Whether a change from one need to another leaves enough room. `stated_bytes` may be 0.
-bool hazard_heap_has_spare(uint64_t before_bytes, uint64_t after_bytes, uint64_t stated_bytes);
 
 // A phrase. It lasts until the end of the full expression.
 struct hazard_heap_words {

@@ -6,6 +6,8 @@
 
 #include <jansson.h>
 
+#include "config/releases.h"
+#include "hazards/keys.h"
 #include "hazards/print.h"
 
 #define KEPT RECOUP_SOURCE_DIR "/tests/hazards/kept/"
@@ -351,6 +353,48 @@ static void an_unexplained_violation_matches_no_rule(void **state)
     assert_false(hazard_numbers_include("H7 H18", NULL));
 }
 
+static const char *rejecting(struct hazard_change change)
+{
+    const struct hazard *rule = hazard_rejecting(&change, NULL);
+
+    return rule != NULL ? rule->name : "";
+}
+
+static void three_rules_judge_a_change(void **state)
+{
+    struct hazard_change timeout = {.key = KEY_SESSION_TIMEOUT, .before = 60, .after = 30};
+    struct hazard_change flush = {.key = KEY_FLUSH_INTERVAL, .before = 1, .after = 5, .unfixed = 1};
+    struct hazard_change heap = {
+        .heap_before_bytes = 400, .heap_after_bytes = 500, .heap_stated_bytes = 1000};
+
+    (void)state;
+    assert_string_equal(rejecting(timeout), "");
+    timeout.is_from_advice = true;
+    assert_string_equal(rejecting(timeout), "TIMEOUTS");
+    timeout.after = 90;
+    assert_string_equal(rejecting(timeout), "");
+    assert_string_equal(rejecting(flush), "");
+    flush.unfixed = 10;
+    assert_string_equal(rejecting(flush), "FIRST-SECOND");
+    assert_string_equal(rejecting(heap), "");
+    heap.heap_after_bytes++;
+    assert_string_equal(rejecting(heap), "HEAP");
+    heap.heap_before_bytes = 490;
+    assert_string_equal(rejecting(heap), "");
+}
+
+static unsigned weight_of(const char *release)
+{
+    return flink_weigh_defects(flink_release_read(release));
+}
+
+static void lost_rows_weigh_more_than_a_rejected_output(void **state)
+{
+    (void)state;
+    assert_true(weight_of("2.3.1") > weight_of("2.3.0"));
+    assert_true(weight_of("1.20.5") > weight_of("1.20.6"));
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -365,6 +409,8 @@ int main(int argc, char **argv)
         cmocka_unit_test(a_nested_line_is_written_as_it_is_nested),
         cmocka_unit_test(programs_read_the_same),
         cmocka_unit_test(an_unexplained_violation_matches_no_rule),
+        cmocka_unit_test(three_rules_judge_a_change),
+        cmocka_unit_test(lost_rows_weigh_more_than_a_rejected_output),
     };
     return check_main(argc, argv, "hazards_lint", tests);
 }

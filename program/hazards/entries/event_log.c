@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "hazards/check.h"
+#include "hazards/timeouts.h"
 #include "loader/storage_profiles.h"
 
 // --- STORE-HANG and NO-PARALLELISM ---------------------------------------------------------------
@@ -289,6 +290,18 @@ static void shorter_flush_fix(struct hazard_check *check)
     }
 }
 
+// A fix has shortened the flush interval against this hang, which is too rare for a sweep's runs.
+static bool first_second_rejects(const struct hazard_change *change, struct util_text *reason)
+{
+    if (change->key == NULL || strcmp(change->key, KEY_FLUSH_INTERVAL) != 0 ||
+        change->after <= change->before || change->unfixed <= change->before) {
+        return false;
+    }
+    util_text_format(reason, "An interval over %s makes that hang more likely.",
+                     hazard_duration(change->before).text);
+    return true;
+}
+
 static const struct hazard first_second = {
     .name = "FIRST-SECOND",
     .impact = HAZARD_FAILED_JOB,
@@ -312,6 +325,7 @@ static const struct hazard first_second = {
     .is_partial = true,
     .is_milder_if_shorter = true,
     .fix = shorter_flush_fix,
+    .rejects_change = first_second_rejects,
 };
 
 static void not_flushed_fix(struct hazard_check *check)
@@ -486,6 +500,19 @@ static const struct hazard tuning = {
                     "wait to be written take heap (HEAP).",
 };
 
+// The fixes fit these timeouts to every pause up to the longest. The advice simulates only the
+// longest, which another timeout can dominate.
+static bool timeouts_rejects(const struct hazard_change *change, struct util_text *reason)
+{
+    if (!change->is_from_advice || change->after >= change->before ||
+        hazard_timeout_sides(change->key).harmed_if_shorter != SCENARIO_FAILURE_PAUSED) {
+        return false;
+    }
+    util_text_format(reason, "%s tolerates shorter pauses of a process than %s.",
+                     hazard_duration(change->after).text, hazard_duration(change->before).text);
+    return true;
+}
+
 static const struct hazard timeouts = {
     .name = "TIMEOUTS",
     .impact = HAZARD_LOST_WORK,
@@ -516,6 +543,7 @@ static const struct hazard timeouts = {
                     "a pause above the stated one into a failure. A longer pekko.ask.timeout "
                     "delays the errors of calls that get no answer. Unless "
                     "taskmanager.slot.timeout is set, inactive slots are also freed that late.",
+    .rejects_change = timeouts_rejects,
 };
 
 const struct hazard *const hazards_of_event_log[] = {

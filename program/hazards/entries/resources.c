@@ -84,6 +84,22 @@ static void heap_fix(struct hazard_check *check)
     }
 }
 
+// A need may grow to half of the heap, or by 5%. The rest is a reserve for errors of the estimate.
+static bool heap_rejects(const struct hazard_change *change, struct util_text *reason)
+{
+    const uint64_t before_bytes = change->heap_before_bytes;
+    const uint64_t after_bytes = change->heap_after_bytes;
+    const uint64_t limit_bytes =
+        change->heap_stated_bytes != 0 ? change->heap_stated_bytes : MODEL_HEAP_ASSUMED_BYTES;
+
+    if (after_bytes <= limit_bytes / 2 || after_bytes <= before_bytes + before_bytes / 20) {
+        return false;
+    }
+    util_text_format(reason, "It needs about %s, which leaves too little to spare.",
+                     hazard_heap_words(after_bytes, change->heap_stated_bytes).text);
+    return true;
+}
+
 static const struct hazard heap = {
     .name = "HEAP",
     .impact = HAZARD_FAILED_JOB,
@@ -111,6 +127,7 @@ static const struct hazard heap = {
     .has_policy = true,
     .applies = heap_applies,
     .fix = heap_fix,
+    .rejects_change = heap_rejects,
 };
 
 // --- FRAME-SIZE ----------------------------------------------------------------------------------

@@ -7,7 +7,6 @@
 #include "hazards/check.h"
 #include "hazards/heap.h"
 #include "hazards/print.h"
-#include "hazards/timeouts.h"
 #include "util/allocate.h"
 
 enum { SOUND = HAZARD_NOTE + 1 }; // as a severity: the rule does not apply
@@ -121,41 +120,45 @@ static bool is_shortened_by_fix(const struct play_page *page, const struct trial
     return slider->current > slider->advised[trial->plan];
 }
 
-// Three rules also judge a change, which no single configuration shows. A sweep avoids such values.
-static void test_change(const struct play_page *page, const struct trial *trial, uint32_t step,
-                        struct util_json *json)
+// The change from the recommended value of a slider to that of a step.
+static struct hazard_change describe_change(const struct play_page *page, const struct trial *trial,
+                                            uint32_t step)
 {
     const struct play_slider *slider = trial->slider;
     const struct hazard_context *context = &trial->contexts[step];
-    const struct hazard *timeouts = hazard_find("TIMEOUTS"), *heap = hazard_find("HEAP");
-    const struct hazard *hang = hazard_find("FIRST-SECOND");
+    const uint32_t advised = slider->advised[trial->plan];
+    const bool is_fixed = trial->is_advised && is_shortened_by_fix(page, trial);
     const int64_t pause_ns = value_at(trial, step, KEY_MIN_PAUSE);
-    const int64_t advised_ns = value_at(trial, slider->advised[trial->plan], KEY_MIN_PAUSE);
-    struct util_text message = {0};
+    struct hazard_change change = {
+        .key = slider->key,
+        .before = value_at(trial, advised, slider->key),
+        .after = value_at(trial, step, slider->key),
+        .unfixed = value_at(trial, is_fixed ? slider->current : advised, slider->key),
+        .is_from_advice = true};
 
-    if (step < slider->advised[trial->plan] && !hazard_is_suppressed(context, timeouts) &&
-        hazard_timeout_sides(slider->key).harmed_if_shorter == SCENARIO_FAILURE_PAUSED) {
-        util_text_format(&message, "%s tolerates shorter pauses of a process than %s.",
-                         slider->steps[step].text,
-                         slider->steps[slider->advised[trial->plan]].text);
-        put_warning(json, step, timeouts, timeouts->severity, util_text_string(&message), false);
-    } else if (step > slider->advised[trial->plan] &&
-               strcmp(slider->key, KEY_FLUSH_INTERVAL) == 0 && trial->is_advised &&
-               is_shortened_by_fix(page, trial) && !hazard_is_suppressed(context, hang)) {
-        util_text_format(&message, "An interval over %s makes that hang more likely.",
-                         slider->steps[slider->advised[trial->plan]].text);
-        put_warning(json, step, hang, HAZARD_NOTE, util_text_string(&message), false);
-    } else if (pause_ns < advised_ns && hazard_heap_fits(context, pause_ns) &&
-               hazard_recovers(&(struct hazard_check){.context = context}) &&
-               !hazard_is_suppressed(context, heap) &&
-               !hazard_heap_has_spare(hazard_job_heap_bytes(&context->job, advised_ns),
-                                      hazard_job_heap_bytes(&context->job, pause_ns),
-                                      hazard_heap_stated_bytes(context))) {
-        util_text_format(&message, "It needs about %s, which leaves too little to spare.",
-                         hazard_heap_words_for(context, pause_ns).text);
-        put_warning(json, step, heap, HAZARD_NOTE, util_text_string(&message), false);
+    // A heap that is too small has a warning already.
+    if (hazard_heap_fits(context, pause_ns) &&
+        hazard_recovers(&(struct hazard_check){.context = context})) {
+        change.heap_before_bytes =
+            hazard_job_heap_bytes(&context->job, value_at(trial, advised, KEY_MIN_PAUSE));
+        change.heap_after_bytes = hazard_job_heap_bytes(&context->job, pause_ns);
+        change.heap_stated_bytes = hazard_heap_stated_bytes(context);
     }
-    util_text_release(&message);
+    return change;
+}
+
+// A sweep avoids the values that get this warning.
+static void test_change(const struct play_page *page, const struct trial *trial, uint32_t step,
+                        struct util_json *json)
+{
+    const struct hazard_change change = describe_change(page, trial, step);
+    struct util_text reason = {0};
+    const struct hazard *rule = hazard_rejecting(&change, &reason);
+
+    if (rule != NULL && !hazard_is_suppressed(&trial->contexts[step], rule)) {
+        put_warning(json, step, rule, HAZARD_NOTE, util_text_string(&reason), false);
+    }
+    util_text_release(&reason);
 }
 
 void play_warnings(const struct play_page *page, const struct play_slider *slider,

@@ -6,9 +6,7 @@
 #include <string.h>
 
 #include "database/grid/review.h"
-#include "hazards/heap.h"
-#include "hazards/keys.h"
-#include "hazards/timeouts.h"
+#include "hazards/catalogue.h"
 #include "tuning/choice/ranking.h"
 #include "util/allocate.h"
 
@@ -126,7 +124,6 @@ static const struct hazard *rule_against_change(const struct grid *grid,
 {
     const struct grid_setting *setting = &point->settings[axis];
     const struct grid_point *fixed = grid->fixed != GRID_NONE ? &grid->points[grid->fixed] : NULL;
-    const char *key = grid->axes[axis].key;
 
     if (ranking_is_given(&grid->axes[axis]) ||
         (fixed != NULL && fixed->values[axis] == point->values[axis])) {
@@ -135,25 +132,31 @@ static const struct hazard *rule_against_change(const struct grid *grid,
     if (setting->can_stop_logging) {
         return hazard_find("ZERO-PAUSE");
     }
-    // The fixes fit these timeouts to every pause up to the longest. The advice simulates only the
-    // longest, which another timeout can dominate.
-    if (grid->is_advised && fixed != NULL && setting->number < fixed->settings[axis].number &&
-        hazard_timeout_sides(key).harmed_if_shorter == SCENARIO_FAILURE_PAUSED) {
-        return hazard_find("TIMEOUTS");
+    if (fixed == NULL) {
+        return NULL;
     }
-    // A fix has shortened the flush interval against a rare hang.
-    const bool undoes_fix =
-        fixed != NULL && grid->current != GRID_NONE && key != NULL &&
-        strcmp(key, KEY_FLUSH_INTERVAL) == 0 && setting->number > fixed->settings[axis].number &&
-        grid->points[grid->current].settings[axis].number > fixed->settings[axis].number;
+    const struct grid_point *unfixed =
+        grid->current != GRID_NONE ? &grid->points[grid->current] : fixed;
 
-    return undoes_fix ? hazard_find("FIRST-SECOND") : NULL;
+    return hazard_rejecting(&(struct hazard_change){.key = grid->axes[axis].key,
+                                                    .before = fixed->settings[axis].number,
+                                                    .after = setting->number,
+                                                    .unfixed = unfixed->settings[axis].number,
+                                                    .is_from_advice = grid->is_advised},
+                            NULL);
 }
 
 // The estimate decides, so that no seed does. Without the current values, the row that needs the
 // least takes their place.
-static bool leaves_heap_to_spare(const struct grid *grid, const struct grid_point *point)
+static const struct hazard *rule_against_heap(const struct grid *grid,
+                                              const struct grid_point *point)
 {
+    if (grid_exceeds_heap(point)) {
+        return hazard_find("HEAP");
+    }
+    if (point->is_current) {
+        return NULL;
+    }
     uint64_t before_bytes = grid->fixed != GRID_NONE
                                 ? grid->points[grid->fixed].heap_estimated_bytes
                                 : point->heap_estimated_bytes;
@@ -165,8 +168,10 @@ static bool leaves_heap_to_spare(const struct grid *grid, const struct grid_poin
             before_bytes = other->heap_estimated_bytes;
         }
     }
-    return point->is_current || hazard_heap_has_spare(before_bytes, point->heap_estimated_bytes,
-                                                      point->heap_stated_bytes);
+    return hazard_rejecting(&(struct hazard_change){.heap_before_bytes = before_bytes,
+                                                    .heap_after_bytes = point->heap_estimated_bytes,
+                                                    .heap_stated_bytes = point->heap_stated_bytes},
+                            NULL);
 }
 
 const struct hazard *ranking_rejecting_rule(const struct grid *grid, const struct grid_point *point)
@@ -176,9 +181,7 @@ const struct hazard *ranking_rejecting_rule(const struct grid *grid, const struc
     for (uint32_t a = 0; rule == NULL && a < grid->n_axes; a++) {
         rule = rule_against_value(grid, point, a);
     }
-    if (rule == NULL && (grid_exceeds_heap(point) || !leaves_heap_to_spare(grid, point))) {
-        return hazard_find("HEAP");
-    }
+    rule = rule != NULL ? rule : rule_against_heap(grid, point);
     for (uint32_t a = 0; rule == NULL && a < grid->n_axes; a++) {
         rule = rule_against_change(grid, point, a);
     }
