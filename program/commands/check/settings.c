@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "commands/check/unsimulated.h"
 #include "database/identity.h"
 #include "loader/flink_keys.h"
 #include "loader/options.h"
@@ -206,11 +207,23 @@ static bool next_change(const struct check_settings *settings,
     return false;
 }
 
-static void put_change(const struct change *change, struct util_text *text)
+static const char *name_change(const struct check_settings *settings,
+                               const struct scenario_baseline *baseline,
+                               const struct change *change)
 {
-    util_text_add(text, change->after == NULL    ? "removed: "
-                        : change->before == NULL ? "added: "
-                                                 : "changed: ");
+    if (change->after == NULL) {
+        return "removed";
+    }
+    if (change->before != NULL) {
+        return "changed";
+    }
+    return check_was_unsimulated(settings->scenario, baseline, change->key) ? "now simulated"
+                                                                            : "added";
+}
+
+static void put_change(const char *kind, const struct change *change, struct util_text *text)
+{
+    util_text_format(text, "%s: ", kind);
     // Of the JVM's options, only this flag is simulated and recorded.
     if (scenario_choice_index(SCENARIO_JVM_KEYS, change->key, false) >= 0) {
         util_text_add(text, change->after == NULL ? "-Xrs from " : "-Xrs to ");
@@ -245,7 +258,7 @@ void check_settings_text(const struct check_settings *settings,
 
     for (uint32_t cursor = 0; next_change(settings, baseline, &cursor, &change);) {
         if (count++ < CHANGES_SHOWN) {
-            put_change(&change, text);
+            put_change(name_change(settings, baseline, &change), &change, text);
         }
     }
     if (count > CHANGES_SHOWN) {

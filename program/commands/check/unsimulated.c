@@ -77,22 +77,44 @@ static void add_option(struct check_arguments *options, const struct config *con
 
 // --- the list in a baseline ----------------------------------------------------------------------
 
-static void add_recorded(struct check_arguments *options, const char *line)
+// Returns whether the line is valid.
+static bool read_recorded(const char *line, struct check_option *option)
 {
     const char *equals = strstr(line, CHECK_OPTION_EQUALS);
+
+    if (equals == NULL) {
+        return false;
+    }
+    (void)snprintf(option->key, sizeof(option->key), "%.*s", (int)(equals - line), line);
+    (void)snprintf(option->value, sizeof(option->value), "%s",
+                   equals + strlen(CHECK_OPTION_EQUALS));
+    return true;
+}
+
+static void add_recorded(struct check_arguments *options, const char *line)
+{
     struct check_option option;
 
-    if (equals == NULL || options->count > LIMIT_CONFIG_SETTINGS) {
-        return;
-    }
-    const char *value = equals + strlen(CHECK_OPTION_EQUALS);
-
-    (void)snprintf(option.key, sizeof(option.key), "%.*s", (int)(equals - line), line);
-    (void)snprintf(option.value, sizeof(option.value), "%s", value);
     // A later release may simulate the option.
-    if (is_listed(option.key)) {
+    if (options->count <= LIMIT_CONFIG_SETTINGS && read_recorded(line, &option) &&
+        is_listed(option.key)) {
         add(options, &option);
     }
+}
+
+bool check_was_unsimulated(const struct scenario *scenario,
+                           const struct scenario_baseline *baseline, const char *key)
+{
+    for (uint32_t i = 0; scenario->flink != NULL && i < baseline->unsimulated.count; i++) {
+        struct check_option old;
+        char value[DATABASE_OPTION_VALUE_SIZE];
+
+        if (read_recorded(baseline->unsimulated.items[i], &old) && strcmp(old.key, key) == 0) {
+            database_option_value(scenario->flink, key, value);
+            return strcmp(old.value, value) == 0;
+        }
+    }
+    return false;
 }
 
 // --- changes -------------------------------------------------------------------------------------

@@ -48,5 +48,8 @@ void check_unsimulated_text(const struct check_unsimulated *options, const char 
                             struct util_text *text);
 // Writes an array of all changes, or null if the baseline lacks the list.
 void check_unsimulated_json(const struct check_unsimulated *options, struct util_json *json);
+// Whether the baseline lists a Flink option, with its present value, as one that was not simulated.
+bool check_was_unsimulated(const struct scenario *scenario,
+                           const struct scenario_baseline *baseline, const char *key);
 
 #endif

@@ -277,6 +277,18 @@ class NotSimulated(Case):
         self.assertIn('1 accepted', self.bless('job.yaml'))
         self.assertEqual(self.changes(), [])
 
+    def test_an_option_that_was_not_simulated_is_not_called_added(self):
+        key = 'restart-strategy.fixed-delay.attempts'
+        self.configure({'restart-strategy.type': 'fixed-delay', key: '7'})
+        self.bless('job.yaml')
+        text, count = re.subn(rf"(?m)^  .*{key}.*\n", '', self.baseline.read_text())
+        self.assertEqual(count, 1)
+        text = re.sub('(?m)^not-simulated:.*\n(  .*\n)*', '', text)
+        text = re.sub('(?m)^scenario: .*', 'scenario: ' + 32 * 'a', text)
+        for old, kind in ('7', 'now simulated'), ('8', 'added'):
+            self.baseline.write_text(f"{text}not-simulated: ['{key} = {old}']\n")
+            self.assertIn(f'{kind}: {key}: 7', self.recoup('check', 'job.yaml'))
+
     def test_many_changes_are_counted(self):
         self.bless('job.yaml')
         self.configure({f'my.option{i}': 'a' for i in range(13)})
