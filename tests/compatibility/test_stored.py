@@ -273,6 +273,22 @@ class Stored(unittest.TestCase):
             self.assertTrue(stored['lines'])
             self.assertEqual([line for line in stored['lines'] if line['text'] in text], [])
 
+    def test_a_stored_advice_has_its_question_and_its_own_verdict(self):
+        def screen():
+            text = ' '.join(self.expect((0, 1, 4), 'recommend', 'merged.db').split())
+            return text.partition("For today's advice")[0]
+
+        self.expect(0, 'merge', 'merged.db', 'tuned.db')
+        self.ask("UPDATE sweep_advice SET content = json_set(content, '$.verdict', 'pass')"
+                 " WHERE kind = 'answer'", 'merged.db')
+        self.assertIn('passed the options that it advised', screen())
+        self.assertNotIn('It asked', screen())
+        self.ask("UPDATE advice SET status = 'none'", 'merged.db')
+        self.ask("UPDATE sweep_advice SET content = json_set(content, '$.members.decide',"
+                 " json('{}')) WHERE kind = 'answer'", 'merged.db')
+        self.assertRegex(screen(), 'It asked whether duplicate rows are acceptable. Choice 1 '
+                                   'accepts them.* passed the current options')
+
     def test_a_stored_advice_introduces_no_command_that_it_lacks(self):
         for database in sorted(self.work.glob('*.db')):
             done = subprocess.run([self.recoup, 'recommend', '--verbose', database],
@@ -354,5 +370,6 @@ if __name__ == '__main__':
     # Only 0.14.0 and later have stored their advice with its choices.
     if json.loads((arguments.samples / 'facts.json').read_text(encoding='utf-8'))['schema'] < 14:
         del Stored.test_a_stored_advice_keeps_all_but_its_options
+        del Stored.test_a_stored_advice_has_its_question_and_its_own_verdict
         del Stored.test_the_front_and_the_least_lost_work_are_those_of_the_release
     unittest.main(argv=[sys.argv[0], *rest])

@@ -194,7 +194,8 @@ void sweep_advice_read(struct sweep_advice *advice, const struct grid *grid)
     struct database_statement s =
         DATABASE_PREPARE(grid->queries,
                          ANSWER_SQL " SELECT status, point, json_extract(content, '$.leading'),"
-                                    " iif(?, " WITHHELD_SQL ", " MEMBERS_SQL ") FROM answer"
+                                    " iif(?, " WITHHELD_SQL ", " MEMBERS_SQL "),"
+                                    " json_type(content, '$.members.decide') = 'object' FROM answer"
                                     " WHERE json_type(content, '$.members') = 'object'",
                          grid->key, grid->n_runs, grid->has_earlier_rule);
     if (advice->screen.n_blocks > 0 && database_statement_row(&s)) {
@@ -211,6 +212,7 @@ void sweep_advice_read(struct sweep_advice *advice, const struct grid *grid)
         advice->n_leading =
             n_leading < advice->screen.n_blocks ? (uint32_t)n_leading : advice->screen.n_blocks;
         util_text_add(&advice->json, database_column_text(s.statement, 3));
+        advice->asks_to_decide = sqlite3_column_int(s.statement, 4) != 0;
         advice->is_judged = sweep_read_judgement(&advice->judgement, grid, "", "answer");
     }
     database_statement_release(&s);

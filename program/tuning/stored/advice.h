@@ -19,6 +19,7 @@ struct sweep_advice { // starts zeroed
     struct util_text json;    // an object, whose members belong to the JSON of the sweep
     struct run_judgement judgement; // of its options
     bool is_judged;                 // earlier releases have stored no judgement
+    bool asks_to_decide;            // on duplicate rows
 };
 
 // The name of a status in JSON and SQL.

@@ -364,6 +364,23 @@ static void describe_coverage(const struct selection *selection, struct util_tex
     }
 }
 
+// While the user must decide, nothing is advised.
+static const char *describe_pass(const struct selection *selection)
+{
+    if (selection->advice.screen.n_blocks == 0) {
+        return selection->rankings[selection->shown].best != GRID_NONE
+                   ? "The best configuration passes."
+                   : "Every configuration passes.";
+    }
+    if (selection->grid->has_earlier_rule) {
+        return selection->advice.status == RANKING_NONE
+                   ? "That release advised no change, and passed the current options."
+                   : "That release passed the options that it advised.";
+    }
+    return selection_status(selection) == RANKING_NONE ? "The current options pass."
+                                                       : "The advised options pass.";
+}
+
 static void add_result(const struct selection *selection, struct document *document)
 {
     const struct run_judgement *result = &selection->result;
@@ -387,16 +404,7 @@ static void add_result(const struct selection *selection, struct document *docum
     } else if (run_judgement_verdict(result) == UTIL_CANNOT_TELL) {
         util_text_format(&text, "Cannot tell: %s.", run_judgement_first(result, RUN_DOUBT));
     } else {
-        // While the user must decide, nothing is advised.
-        const char *advised = grid->has_earlier_rule ? "The options of that advice passed."
-                              : selection_status(selection) == RANKING_NONE
-                                  ? "The current options pass."
-                                  : "The advised options pass.";
-
-        util_text_add(&text, selection->advice.screen.n_blocks > 0 ? advised
-                             : selection->rankings[selection->shown].best != GRID_NONE
-                                 ? "The best configuration passes."
-                                 : "Every configuration passes.");
+        util_text_add(&text, describe_pass(selection));
         describe_coverage(selection, &text);
         if (run_judgement_first(result, RUN_WARNING) != NULL) {
             util_text_format(&text, " Risk: %s.", run_judgement_first(result, RUN_WARNING));
@@ -443,17 +451,28 @@ static void add_opening(const struct selection *selection, struct document *docu
 static void add_actions(const struct selection *selection, struct document *document)
 {
     const struct document *advice = &selection->advice.screen;
+    const bool is_old = advice->n_blocks > 0 && !selection_has_advice(selection);
 
-    if (advice->n_blocks > 0 && !selection_has_advice(selection)) {
+    if (is_old) {
         document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
                         "The release that made this sweep also gave advice. These are its figures. "
-                        "Its options are not shown, because old advice can be harmful.");
+                        "Its options are not shown, because old advice can be harmful.%s",
+                        selection->advice.asks_to_decide
+                            ? " It asked whether duplicate rows are acceptable. Choice 1 accepts "
+                              "them."
+                            : "");
     }
     document_append(document, advice, count_leading(selection), advice->n_blocks);
+    // After the command, the old verdict would seem to be that of today's advice.
+    if (is_old) {
+        add_result(selection, document);
+    }
     if (!selection_has_failing_best(selection)) {
         selection_add_command(selection, document);
     }
-    add_result(selection, document);
+    if (!is_old) {
+        add_result(selection, document);
+    }
 }
 
 // A terminal shows the end of a long screen, so the options come last.
