@@ -34,6 +34,8 @@ foreach(scenario ${scenarios})
         COMPONENT program)
 endforeach()
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/examples DESTINATION ${bundled} COMPONENT program)
+install(PROGRAMS ${PROJECT_SOURCE_DIR}/scripts/slurm/submit-sweep DESTINATION ${bundled}/slurm
+    COMPONENT program)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSES/Apache-2.0.txt
     ${PROJECT_SOURCE_DIR}/LICENSES/GPL-3.0-or-later.txt
     DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/recoup COMPONENT program)

@@ -21,6 +21,7 @@ def by_cmake(build, folder):
                  'share/zsh/site-functions/_recoup', 'share/fish/vendor_completions.d/recoup.fish',
                  'share/doc/recoup/GPL-3.0-or-later.txt', 'share/recoup/scenarios/schema.json'):
         expect((folder / page).stat().st_size > 0, page)
+    expect((folder / 'share/recoup/slurm/submit-sweep').stat().st_mode & 0o111, 'submit-sweep')
     expect(not (folder / 'include').exists(), 'the library came with the program')
     return [folder / 'bin' / 'recoup']
 
