@@ -20,6 +20,7 @@
 
 struct bars {
     struct drawing *drawing;
+    const struct figure_focus *focus;
     const struct grid *grid;
     uint32_t reference;             // the point against which the others are named
     enum model_quantity quantity;   // a duration unless set
@@ -82,7 +83,7 @@ static bool choose(struct bars *b)
             }
         }
     }
-    b->n_shown = b->n_all = distinct_merge(b->shown, b->n_all);
+    b->n_shown = b->n_all = distinct_merge(b->focus, b->shown, b->n_all);
     if (b->n_all > FIGURE_BARS_MAX) {
         memmove(b->shown + half, b->shown + b->n_all - half, half * sizeof(*b->shown));
         b->n_shown = FIGURE_BARS_MAX;
@@ -209,6 +210,7 @@ bool figure_causes(struct drawing *drawing, const struct figure_focus *focus)
 {
     const struct grid *grid = focus->grid;
     struct bars b = {.drawing = drawing,
+                     .focus = focus,
                      .grid = grid,
                      .reference = focus->center,
                      .title = "mean lost work per run (slot time)",
@@ -229,6 +231,7 @@ bool figure_outage(struct drawing *drawing, const struct figure_focus *focus)
 {
     const struct grid *grid = focus->grid;
     struct bars b = {.drawing = drawing,
+                     .focus = focus,
                      .grid = grid,
                      .reference = focus->center,
                      .title = "mean outage per failover of a finished job",

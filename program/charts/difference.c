@@ -38,7 +38,7 @@ static bool collect(struct differences *d)
                 .point = i, .rank = e.mean, .values = {e.mean, e.low_95, e.high_95}};
         }
     }
-    d->n_all = distinct_merge(d->rows, d->n_all);
+    d->n_all = distinct_merge(d->focus, d->rows, d->n_all);
     d->n = d->n_all < FIGURE_BARS_MAX ? d->n_all : FIGURE_BARS_MAX;
     for (uint32_t i = 1; i < d->n; i++) {
         d->rows[i] = d->rows[(size_t)i * (d->n_all - 1) / (d->n - 1)];
@@ -74,6 +74,7 @@ static void draw_interval(const struct differences *d, uint32_t i, double middle
     struct util_text label;
 
     util_text_init(&label);
+    util_text_format(&label, "%s ", d->grid->points[d->rows[i].point].short_name);
     distinct_name(d->grid, &d->rows[i], d->least, &label);
     drawing_line(d->drawing, sure ? "s0 error" : "s1 error", low, middle, high, middle);
     util_text_format(&label, ": %s (95%% CI %s to %s)",

@@ -36,16 +36,30 @@ static struct distinct_row *find_equal(struct distinct_row *rows, uint32_t n,
     return NULL;
 }
 
-uint32_t distinct_merge(struct distinct_row *rows, uint32_t n)
+// A merged row is named after the member that a reader would choose, and never after one to avoid
+// if it has another. Lower is better.
+static uint64_t rank_as_name(const struct figure_focus *focus, uint32_t point)
+{
+    const struct grid *grid = focus->grid;
+    const uint64_t distance =
+        grid_distance(grid, &grid->points[focus->center], &grid->points[point]);
+
+    return (focus->verdicts[point] == FIGURE_RULED_OUT ? GRID_AXES_MAX + 1 : 0) + distance;
+}
+
+uint32_t distinct_merge(const struct figure_focus *focus, struct distinct_row *rows, uint32_t n)
 {
     uint32_t n_kept = 0;
     util_sort(rows, n, sizeof(*rows), has_lower_rank, NULL);
     for (uint32_t i = 0; i < n; i++) {
         struct distinct_row *equal = find_equal(rows, n_kept, &rows[i]);
-        if (equal != NULL) {
-            equal->n_equal++;
-        } else {
+        if (equal == NULL) {
             rows[n_kept++] = rows[i];
+            continue;
+        }
+        equal->n_equal++;
+        if (rank_as_name(focus, rows[i].point) < rank_as_name(focus, equal->point)) {
+            equal->point = rows[i].point;
         }
     }
     return n_kept;
@@ -59,7 +73,7 @@ static void add_differences(const struct grid *grid, const struct grid_point *po
     for (uint32_t a = 0; a < grid->n_axes; a++) {
         char words[UTIL_UNITS_SIZE];
         if (point->values[a] != GRID_NONE && point->values[a] != reference->values[a]) {
-            util_text_format(text, "%s %s=%s", text->size > start ? "," : "",
+            util_text_format(text, "%s%s=%s", text->size > start ? ", " : "",
                              grid_axis_title(&grid->axes[a]),
                              grid_value(&grid->axes[a], point->values[a], words));
         }
@@ -70,14 +84,13 @@ void distinct_name(const struct grid *grid, const struct distinct_row *row, uint
                    struct util_text *text)
 {
     const struct grid_point *point = &grid->points[row->point];
-    util_text_add(text, point->short_name);
-    if (row->n_equal > 0) {
-        util_text_format(text, " (and %u equal)", row->n_equal);
-    }
     const size_t size = text->size;
     add_differences(grid, point, &grid->points[reference], text);
     if (text->size == size) {
-        util_text_format(text, " %s", point->label);
+        util_text_add(text, point->label);
+    }
+    if (row->n_equal > 0) {
+        util_text_format(text, " (and %u equal)", row->n_equal);
     }
 }
 
@@ -85,8 +98,8 @@ void distinct_explain_names(const struct grid *grid, uint32_t reference, struct 
 {
     const struct grid_point *point = &grid->points[reference];
     if (grid->n_axes > 1 && grid->n_points > 1) {
-        util_text_format(note, "%sLabels show what differs from %s, which has %s.",
-                         note->size > 0 ? "\n" : "", point->short_name, point->label);
+        util_text_format(note, "%sLabels show what differs from %s.", note->size > 0 ? "\n" : "",
+                         point->label);
     }
 }
 

@@ -5,7 +5,7 @@
 #define RECOUP_CHARTS_DISTINCT_H
 
 #include "charts/drawing.h"
-#include "database/grid/grid.h"
+#include "charts/figures.h"
 
 #define DISTINCT_VALUES_MAX 16u
 
@@ -17,10 +17,10 @@ struct distinct_row {
 };
 
 // Keeps, by ascending rank, one of each set of rows that are equal within the three digits that
-// are shown. Returns their number.
-uint32_t distinct_merge(struct distinct_row *rows, uint32_t n);
-// Appends the number of a row's point, for how many others it stands, and the values in which it
-// differs from the point `reference`. That point itself gets its whole label.
+// are shown. It gets the permitted point that is nearest to the center. Returns their number.
+uint32_t distinct_merge(const struct figure_focus *focus, struct distinct_row *rows, uint32_t n);
+// Appends the values in which a row's point differs from the point `reference`, and for how many
+// others it stands. The reference itself gets its whole label.
 void distinct_name(const struct grid *grid, const struct distinct_row *row, uint32_t reference,
                    struct util_text *text);
 // Appends a line with the values of `reference`, if such names can omit any.

@@ -57,6 +57,15 @@ static double value_at(const struct plot *plot, uint32_t line, uint32_t place)
     return settings_value(&plot->column->lines[line].cells[place], plot->row->cost);
 }
 
+// The height of the work that was still running, or NAN.
+static double running_y(const struct plot *plot, uint32_t line, uint32_t place)
+{
+    const double running_ns = plot->column->lines[line].cells[place].running_ns;
+    return plot->row->cost == SETTINGS_LOST_WORK && running_ns > 0
+               ? settings_place_y(plot->row, plot->area, running_ns)
+               : (double)NAN;
+}
+
 // Failed runs stand out even if every value has as many.
 static bool is_grey(const struct plot *plot, uint32_t line)
 {
@@ -247,6 +256,18 @@ static bool is_crossed(const struct plot *plot, struct label_box box)
     return false;
 }
 
+// The dashes would read as a minus sign or a decimal point, so no value may lie on them.
+static bool is_on_running_line(const struct plot *plot, uint32_t place, struct label_box box)
+{
+    for (uint32_t line = 0; line < plot->column->n_lines; line++) {
+        const double y = running_y(plot, line, place);
+        if (y > box.y + 1 && y < box.y + box.height - 1) {
+            return true;
+        }
+    }
+    return false;
+}
+
 // A label must not seem to belong to the marker of another line.
 static bool is_nearest(const struct plot *plot, uint32_t line, uint32_t place, struct label_box box)
 {
@@ -285,8 +306,28 @@ static bool find_box(const struct plot *plot, uint32_t line, uint32_t place, dou
         const bool may_cross = i >= n && (fabs(box->y + LABEL_HEIGHT / 2 - y) > 1 ||
                                           value_at(plot, line, place) > plot->row->high);
         if (is_free(plot, *box) && is_nearest(plot, line, place, *box) &&
-            (may_cross || !is_crossed(plot, *box))) {
+            !is_on_running_line(plot, place, *box) && (may_cross || !is_crossed(plot, *box))) {
             return true;
+        }
+    }
+    return false;
+}
+
+// Finds a box within three rows of a marker. Only its colour then ties the label to its line.
+static bool find_distant_box(const struct plot *plot, uint32_t line, uint32_t place, double width,
+                             struct label_box *box)
+{
+    const double x = plot->x[place];
+    const double lefts[] = {x - width / 2, x + 4, x - 4 - width};
+    for (double gap = LARGE_MARKER_SIZE / 2; gap < 3 * LABEL_HEIGHT; gap += 2) {
+        const double tops[] = {plot->y[line][place] + gap,
+                               plot->y[line][place] - gap - LABEL_HEIGHT};
+        for (size_t i = 0; i < 6; i++) {
+            *box = (struct label_box){lefts[i % 3], tops[i / 3], width, LABEL_HEIGHT};
+            if (is_free(plot, *box) && !is_crossed(plot, *box) &&
+                !is_on_running_line(plot, place, *box)) {
+                return true;
+            }
         }
     }
     return false;
@@ -305,7 +346,11 @@ static void draw_label(struct plot *plot, uint32_t line, uint32_t place)
         }
     }
     struct label_box box;
-    if (find_box(plot, line, place, drawing_text_width(label.text) + 4, &box)) {
+    const double width = drawing_text_width(label.text) + 4;
+    const struct settings_line *own = &plot->column->lines[line];
+    const bool is_needed = place == own->recommended || place == own->current;
+    if (find_box(plot, line, place, width, &box) ||
+        (is_needed && find_distant_box(plot, line, place, width, &box))) {
         char class[DRAWING_CLASS_SIZE];
         drawing_text(plot->drawing, class_of(plot, line, "callout value", class),
                      box.x + box.width / 2, box.y + LABEL_HEIGHT - 2.5, DRAWING_MIDDLE, label.text);
@@ -337,14 +382,6 @@ static void draw_labels(struct plot *plot)
 }
 
 // --- the work that was still running -------------------------------------------------------------
-
-static double running_y(const struct plot *plot, uint32_t line, uint32_t place)
-{
-    const double running_ns = plot->column->lines[line].cells[place].running_ns;
-    return plot->row->cost == SETTINGS_LOST_WORK && running_ns > 0
-               ? settings_place_y(plot->row, plot->area, running_ns)
-               : (double)NAN;
-}
 
 // It reaches the edges, so that it stays visible where all lost work was still running.
 static void draw_running(const struct plot *plot, uint32_t line)

@@ -170,11 +170,12 @@ class Tradeoff(unittest.TestCase):
         path = self.grown('job_lost_work_ns = 1000000000 * (seed + 50 * (n > 0))')
         self.change(path, 'UPDATE lost_work SET ns = job_lost_work_ns FROM run'
                           ' WHERE run.id = run_id')
-        for figure, rows in (('difference', ['#2 (and 2 equal)']), ('outage', ['#1 (and 3 equal)']),
-                             ('causes', ['#1', '#2 (and 2 equal)'])):
-            labels = [word for word in words(self.chart(path, figure), 'tick') if word[0] == '#']
-            self.assertEqual([label.partition(' flush')[0] for label in labels], rows)
-        self.assertIn('#1 is flush-interval=100 ms.', self.chart(path, 'difference'))
+        first, merged = 'flush-interval=100 ms', 'flush-interval=1 s (and 2 equal)'
+        for figure, rows in (('difference', [merged]), ('outage', [f'{first} (and 3 equal)']),
+                             ('causes', [first, merged])):
+            self.assertEqual([word for word in words(self.chart(path, figure), 'tick')
+                              if word.startswith('flush')], rows)
+        self.assertIn(first, self.chart(path, 'difference'))
 
     def test_the_outage_omits_hung_runs(self):
         path = self.grown("state = iif(seed = (SELECT min(seed) FROM run), 'TIMEOUT', state)")
