@@ -187,9 +187,11 @@ enum advise_status advice_find(struct advice *advice, const struct advise_input 
 // Does the work that follows the tuning. Unless the job is in a fleet, that includes what every
 // screen has: the steps, the verdict of CI and the alternatives.
 void advice_conclude(struct advice *advice);
-// Adds what only `recoup advise` prints.
+// Adds the monthly totals, and the remedies for lost TaskManagers.
+void advice_find_costs(struct advice *advice);
+// Adds what only --verbose and JSON have.
 void advice_find_details(struct advice *advice);
-// Does all of it but advice_find_details.
+// Does all of it but advice_find_costs and advice_find_details.
 enum advise_status advice_find_plan(struct advice *advice, const struct advise_input *input);
 // Frees the advice. Accepts a zeroed one.
 void advice_release(struct advice *advice);

@@ -61,6 +61,10 @@ void advice_find_details(struct advice *advice)
     if (input->wants_gains) {
         advice_measure_gains(&advice->job, &advice->plan, &advice->gains);
     }
+}
+
+void advice_find_costs(struct advice *advice)
+{
     for (enum advice_row_id id = 0; id < ADVICE_ROWS; id++) {
         if (id == advice->chosen || advice_offers_row(advice, id)) {
             advice->rows[id].month = advice_estimate_month(
@@ -74,6 +78,7 @@ void advice_find_details(struct advice *advice)
 enum advise_status advice_find(struct advice *advice, const struct advise_input *input)
 {
     if (advice_find_plan(advice, input) == ADVISE_OK && input->path != NULL) {
+        advice_find_costs(advice);
         advice_find_details(advice);
     }
     return advice->job.status;

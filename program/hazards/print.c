@@ -172,18 +172,17 @@ void hazard_print_incomplete(const char *missing, struct util_text *text)
     }
 }
 
-void hazard_print_assumed_version(const struct hazard_context *context,
-                                  const struct hazard_report *plan, struct util_page *page)
+void hazard_describe_assumed_version(const struct hazard_context *context,
+                                     const struct hazard_report *plan, struct util_text *text)
 {
     const struct config *file = hazard_file(context);
     if (plan->n_findings == 0 || file == NULL || context->config->version[0] != '\0' ||
         (context->scenario != NULL && !context->scenario->lacks_profile)) {
         return;
     }
-    util_page_line(page);
-    util_page_wrap(page, "", 0, UTIL_YELLOW,
-                   "The changes need Flink 1.20 or later, and the file shows no version. To "
-                   "state yours, add --overlay FILE with a line such as `flinkVersion: v1_20`.");
+    util_text_add(text,
+                  "The changes need Flink 1.20 or later, and the file shows no version. To "
+                  "state yours, add --overlay FILE with a line such as `flinkVersion: v1_20`.");
 }
 
 void hazard_print_refuted(const struct hazard_finding *finding, struct util_text *text)

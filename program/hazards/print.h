@@ -85,8 +85,8 @@ bool hazard_allowance_text(const struct hazard_context *context, const struct ha
 const char *hazard_allowance_path(const struct hazard_context *context);
 
 // Names the version of Flink that a plan needs, if neither the file nor a scenario states one.
-void hazard_print_assumed_version(const struct hazard_context *context,
-                                  const struct hazard_report *plan, struct util_page *page);
+void hazard_describe_assumed_version(const struct hazard_context *context,
+                                     const struct hazard_report *plan, struct util_text *text);
 
 // Writes key, value, text, replaces, where, elsewhere, file, place, place_line and for_job into
 // the open object.

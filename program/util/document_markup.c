@@ -38,7 +38,8 @@ static void add_code(const struct writer *w, const char *code, bool is_copied)
 
             add_escaped(w, line, size);
             line += size + (line[size] == '\n' ? 1 : 0);
-            util_text_add(w->text, *line != '\0' ? "\n" : "");
+            // Without its last line break, a pasted block would run into the next one.
+            util_text_add(w->text, *line != '\0' || is_copied ? "\n" : "");
         }
         util_text_add(w->text, "</pre>\n");
         return;
@@ -101,6 +102,25 @@ static void add_table(const struct writer *w, const struct document_block *table
     add(w, "</table></div>\n", "\n");
 }
 
+// `words` is a part of the block's text. Only the first part of a note gets its label.
+static void add_paragraph(const struct writer *w, const struct document_block *block,
+                          const char *words, size_t size)
+{
+    if (w->markup == DOCUMENT_HTML) {
+        util_text_format(w->text, "<p class=\"%s\">", document_kind_name(block->kind));
+    }
+    add(w, "", block->kind == DOCUMENT_HEADING ? "#### " : "");
+    if (block->kind == DOCUMENT_NOTE && words == block->text) {
+        add(w, "<b>", "**");
+        add_escaped(w, block->label, strlen(block->label));
+        // A label of one character is a mark that a table uses.
+        util_text_add(w->text, strlen(block->label) > 1 ? ":" : "");
+        add(w, "</b> ", "** ");
+    }
+    add_escaped(w, words, size);
+    add(w, "</p>\n", "\n\n");
+}
+
 void document_markup_block(const struct document_block *block, enum document_markup markup,
                            struct util_text *text)
 {
@@ -114,19 +134,12 @@ void document_markup_block(const struct document_block *block, enum document_mar
         add_code(w, block->text, block->kind != DOCUMENT_VERBATIM);
         return;
     }
-    if (w->markup == DOCUMENT_HTML) {
-        util_text_format(w->text, "<p class=\"%s\">", document_kind_name(block->kind));
+    for (const char *line = block->text; *line != '\0';) {
+        const size_t size = block->kind == DOCUMENT_NOTE ? strcspn(line, "\n") : strlen(line);
+
+        add_paragraph(w, block, line, size);
+        line += size + (line[size] == '\n' ? 1 : 0);
     }
-    add(w, "", block->kind == DOCUMENT_HEADING ? "#### " : "");
-    if (block->kind == DOCUMENT_NOTE) {
-        add(w, "<b>", "**");
-        add_escaped(w, block->label, strlen(block->label));
-        // A label of one character is a mark that a table uses.
-        util_text_add(w->text, strlen(block->label) > 1 ? ":" : "");
-        add(w, "</b> ", "** ");
-    }
-    add_escaped(w, block->text, strlen(block->text));
-    add(w, "</p>\n", "\n\n");
 }
 
 void document_finish_markup(struct document *document, enum document_markup markup,

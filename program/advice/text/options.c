@@ -233,6 +233,14 @@ static bool replaces_later(const struct advice *advice)
     return false;
 }
 
+void advice_add_assumed_version(const struct advice *advice, struct document *document)
+{
+    struct util_text text = {0};
+
+    hazard_describe_assumed_version(&advice->job.context, &advice->plan, &text);
+    document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+}
+
 void advice_add_options(const struct advice *advice, struct document *document)
 {
     const struct hazard_context *context = &advice->job.context;
@@ -241,12 +249,8 @@ void advice_add_options(const struct advice *advice, struct document *document)
     struct options options = {advice, document};
     struct util_text texts[ADVICE_STEPS_MAX] = {{0}};
     const char *steps[ADVICE_STEPS_MAX + 1] = {NULL};
-    struct util_text version = {0};
-    struct util_page page;
 
-    util_page_init(&page, &version, &(struct util_style){.width = 80});
-    hazard_print_assumed_version(context, &advice->plan, &page);
-    advice_add_page(&page, document);
+    advice_add_assumed_version(advice, document);
     if (has_steps) {
         document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
                         "You can stop after any step. Each needs only the steps before it%s.",

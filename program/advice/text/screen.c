@@ -75,18 +75,42 @@ void advice_add_next(bool offers_write, struct document *document)
     document_add(document, DOCUMENT_NOTE, DOCUMENT_VERBOSE, "Next", &text);
 }
 
-uint32_t advice_add_summary(const struct advice *advice, struct document *document)
+static void add_opening(const struct advice *advice, const struct util_style *style,
+                        struct document *document)
 {
     advice_add_answer(advice, advice->job.scenario.name, document);
+    advice_monthly_add_warning(&advice->job.input, "the advice",
+                               &advice->rows[ADVICE_AS_WRITTEN].month,
+                               &advice->rows[advice->chosen].month, document);
     advice_add_failures(advice, document);
+    add_month(advice, style, document);
     advice_add_choices(advice, document);
-    const uint32_t n_leading = document->n_blocks;
+}
 
-    advice_add_options(advice, document);
+// What follows the options, but for the details and the notes.
+static void add_consequences(const struct advice *advice, const struct util_style *style,
+                             struct document *document)
+{
     advice_add_decision(advice, document);
     advice_add_ci(advice, document);
     advice_add_offers(advice, document);
-    advice_add_further_gains(advice, document);
+    if (!style->verbose) {
+        advice_add_further_gains(advice, document);
+    }
+    if (advice->n_remedies > 0) {
+        advice_add_remedies(advice, style, document);
+    }
+}
+
+uint32_t advice_add_summary(const struct advice *advice, struct document *document)
+{
+    const struct util_style plain = {.width = 80}; // any terminal may print a stored screen
+
+    add_opening(advice, &plain, document);
+    const uint32_t n_leading = document->n_blocks;
+
+    advice_add_options(advice, document);
+    add_consequences(advice, &plain, document);
     advice_add_notes(advice, document);
     return n_leading;
 }
@@ -99,18 +123,12 @@ void advice_print(const struct advice *advice, const struct advice_write *write,
     struct util_page part;
 
     util_page_init(&part, &text, &page->style);
-    advice_add_answer(advice, advice->job.scenario.name, &document);
-    advice_monthly_add_warning(&advice->job.input, "the advice",
-                               &advice->rows[ADVICE_AS_WRITTEN].month,
-                               &advice->rows[advice->chosen].month, &document);
-    advice_add_failures(advice, &document);
-    add_month(advice, &page->style, &document);
-    advice_add_choices(advice, &document);
+    add_opening(advice, &page->style, &document);
     if (write == NULL || write->status != ADVICE_WRITE_OK) {
         advice_add_options(advice, &document);
     }
     if (write != NULL && write->status == ADVICE_WRITE_OK) {
-        hazard_print_assumed_version(&advice->job.context, &advice->plan, &part);
+        advice_add_assumed_version(advice, &document);
     }
     if (write != NULL) {
         advice_print_written(advice, write, &part);
@@ -122,15 +140,7 @@ void advice_print(const struct advice *advice, const struct advice_write *write,
     if (write != NULL && write->status == ADVICE_WRITE_OK) {
         advice_add_gains(advice, &document);
     }
-    advice_add_decision(advice, &document);
-    advice_add_ci(advice, &document);
-    advice_add_offers(advice, &document);
-    if (!page->style.verbose) {
-        advice_add_further_gains(advice, &document);
-    }
-    if (advice->n_remedies > 0) {
-        advice_add_remedies(advice, &page->style, &document);
-    }
+    add_consequences(advice, &page->style, &document);
     if (page->style.verbose && advice->job.input.path != NULL) {
         advice_add_details(advice, &page->style, &document);
     }

@@ -13,8 +13,8 @@
 // Appends the advice as a screen of text. `write` is NULL without --write.
 void advice_print(const struct advice *advice, const struct advice_write *write,
                   struct util_page *page);
-// Appends the answer, the choices, the options and the notes. Returns the number of blocks that
-// precede the options.
+// Appends the answer, the choices, the options, the costs and the notes: all that a page shows of
+// the screen. Returns the number of blocks that precede the options.
 uint32_t advice_add_summary(const struct advice *advice, struct document *document);
 // Appends the advice as one JSON object; see docs/results.md. `write` may be NULL.
 void advice_json(const struct advice *advice, const struct advice_write *write,
@@ -69,6 +69,8 @@ void advice_add_gains(const struct advice *advice, struct document *document);
 // Appends the monthly totals of the rows that the user can choose between.
 void advice_add_months(const struct advice *advice, const struct util_style *style,
                        struct document *document);
+// Appends a warning if the options need a version of Flink that no file shows.
+void advice_add_assumed_version(const struct advice *advice, struct document *document);
 // Appends the options to paste, in their steps.
 void advice_add_options(const struct advice *advice, struct document *document);
 // Appends the labelled lines: remaining risks, other effects, and assumptions.

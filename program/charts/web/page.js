@@ -56,6 +56,9 @@
 
   // On a phone, a pair of values takes two lines, so that the table still has one row for each.
   each("td.number", function(cell) {
+      if (cell.textContent.indexOf(" +/- ") >= 0) {
+          cell.textContent = cell.textContent.replace(" +/- ", " \u00b1 ");
+      }
       if (cell.textContent.indexOf(" -> ") >= 0) {
           cell.textContent = cell.textContent.replace(" -> ", " \u2192\u00a0");
           cell.classList.add("pair");

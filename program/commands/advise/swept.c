@@ -131,9 +131,12 @@ static int conclude(void *context, struct grid *grid, struct selection *selectio
         advice_judge(s->advice, false, &judgement);
     }
     database_cell_store_save(&sweeper->cells);
-    // Later runs only add to the screen, and are not stored.
+    // Later runs only add figures to the screen, and are not stored themselves.
     sweeper->cells.database = NULL;
     sweeper->advisor->cells = NULL;
+    if (s->advice->job.status == ADVISE_OK) {
+        advice_find_costs(s->advice);
+    }
     if (is_stored && s->advice->job.status == ADVISE_OK && selection_can_be_advised(selection)) {
         code = advice_store(s->advice, &judgement, selection, has_fixes);
         (void)selection_read_advice(selection);
@@ -144,6 +147,30 @@ static int conclude(void *context, struct grid *grid, struct selection *selectio
     }
     run_judgement_release(&judgement);
     return code != SQLITE_OK ? code : grid->database.code;
+}
+
+// The file is unchanged then, but its points differ from the stored ones in the profile.
+static bool meets_hardened_sweep(const struct swept *s)
+{
+    const char *path = s->sweeper->options.database;
+    struct grid grid = {0};
+    const bool is_met = s->advice->job.replaces_profile && path != NULL &&
+                        grid_read_one(&grid, path, s->sweeper->sweep.name) == GRID_OK &&
+                        grid.is_hardened;
+
+    grid_release(&grid);
+    return is_met;
+}
+
+static int complain_of_sweep(const struct swept *s)
+{
+    if (!meets_hardened_sweep(s)) {
+        return cli_many_complain_of_sweep(&s->sweeper->outcome);
+    }
+    cli_complain("%s: its runs have the profile hardened, but advise simulates Flink, so it cannot "
+                 "continue them; use another --db, or none",
+                 s->sweeper->options.database);
+    return CLI_USAGE;
 }
 
 int cli_advise_sweep(struct cli_advisor *advisor, const struct advise_input *input,
@@ -166,7 +193,7 @@ int cli_advise_sweep(struct cli_advisor *advisor, const struct advise_input *inp
     sweeper->options.finished = conclude;
     sweeper->options.context = &s;
     if (!cli_sweeper_run(sweeper)) {
-        return cli_many_complain_of_sweep(&sweeper->outcome);
+        return complain_of_sweep(&s);
     }
     code = cli_sweeper_check_runs(sweeper);
     if (code != CLI_DONE && !sweeper->outcome.drained) {

@@ -325,7 +325,9 @@ static void add_sensitivity(struct settings_builder *b, const struct grid *grid)
             const char *name = name_side(b, grid, p);
             const uint32_t series = series_of(b, name);
             source.anchors[line] = p;
-            source.labels[line] = "with the fixes";
+            // The advice can have another value, such as a longer restart delay.
+            source.labels[line] =
+                selection_has_advice(b->selection) ? "in the sweep" : "with the fixes";
             source.current[line] = find_stored(grid, grid->current_value);
             source.recommended[line] = find_stored(grid, grid->fixed_value);
             b->chart->columns[b->chart->n_columns].lines[line] =

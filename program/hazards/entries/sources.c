@@ -94,7 +94,7 @@ static bool zero_pause_applies(struct hazard_check *check)
     bool is_flink = scenario == NULL || scenario->config.profile == RECOUP_PROFILE_FLINK_1_20;
     const int64_t pause_ns = hazard_value(check, KEY_MIN_PAUSE).number;
     hazard_describe(check, KEY_MIN_PAUSE,
-                    "The current snapshot pause of %s can stop event logging. Prefer 1 s, unless "
+                    "A snapshot pause of %s can stop event logging. Prefer 1 s, unless "
                     "Recoup chose less to prevent wrong output. Logging can stop at any pause, so "
                     "also set the alert of WRITE-ERROR.",
                     hazard_duration(pause_ns).text);

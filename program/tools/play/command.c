@@ -74,6 +74,7 @@ static int find_advice(struct cli_advisor *advisor, const struct scenario *scena
         advice->proposal.job = &advice->job; // the sliders read the options through it
         (void)advise_job_open(&advice->job, &input); // the check below reads its status
     } else if (advice_find_plan(advice, &input) == ADVISE_OK) {
+        advice_find_costs(advice);
         advice_hide_jvm_options(advice);
         advice_hide_row_options(advice, advice->with_duplicates);
         (void)advice_add_summary(advice, screen);

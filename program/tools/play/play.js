@@ -366,7 +366,53 @@ function draw(canvas, run, shown, now, selection) {
   }
 }
 
-// Describes what is under the pointer; '' if there is nothing.
+// The attempts of a run that overlap a stretch of time, each with the row of its slot.
+function attemptsWithin(run, [start, stop]) {
+  const list = [];
+  for (let i = 0; i < run.attempts.length; i += ATTEMPT) {
+    const [worker, slot, stage, subtask, number, lost, from, length, copy] =
+      run.attempts.slice(i, i + ATTEMPT);
+    if (from > stop || from + length < start) continue;
+    list.push({row: worker * run.slots + slot, worker, stage, subtask, number, lost, from, length, copy});
+  }
+  return list;
+}
+
+const describeAttempt = (run, {worker, stage, subtask, number, lost, length, copy}) =>
+  `${run.stages[stage]}[${subtask}], attempt ${number}, ran for ${duration(length)} on ` +
+  `TaskManager ${worker}.` + (copy ? ` A copy that ${lost ? 'lost' : 'won'}.` : '') +
+  (lost ? ` Lost: ${run.causes[lost - 1][1]}.` : '');
+
+const timeApart = ({from, length}, at) => Math.max(from - at, at - from - length, 0);
+const leastOf = (list, measure) =>
+  list.reduce((least, each) => measure(each) < measure(least) ? each : least, list[0]);
+
+const FINGER = 22; // its radius in CSS pixels
+
+// The attempt under the pointer, if any. A row can be thinner than a pixel, so a finger gets the
+// nearest attempt that it covers.
+function attemptAt(canvas, run, shown, event) {
+  const view = layout(canvas, shown), at = view.timeAt(event);
+  const y = event.clientY - canvas.getBoundingClientRect().top;
+  if (y < view.slots) return undefined;
+  const tall = view.slotsHeight / (run.workers * run.slots);
+  const apart = (attempt) => Math.hypot(view.x(at + timeApart(attempt, at)) - view.x(at),
+    Math.max(Math.abs(view.slots + (attempt.row + .5) * tall - y) - tall / 2, 0));
+  const nearest = leastOf(attemptsWithin(run, shown), apart);
+  return nearest && apart(nearest) <= (event.pointerType === 'touch' ? FINGER : 0) ? nearest : undefined;
+}
+
+// Frames the attempt whose details are shown.
+function drawPick(canvas, run, shown, {row, from, length}) {
+  const view = layout(canvas, shown), c = canvas.getContext('2d');
+  const tall = view.slotsHeight / (run.workers * run.slots);
+  c.globalAlpha = 1;
+  c.strokeStyle = colour('--ink');
+  c.lineWidth = 2;
+  c.strokeRect(view.x(from) - 1, view.slots + row * tall - 1, view.x(from + length) - view.x(from) + 2, tall + 2);
+}
+
+// Describes the phase or the stages under the pointer; '' if there are none.
 function describe(canvas, run, shown, event) {
   const view = layout(canvas, shown);
   const at = view.timeAt(event), y = event.clientY - canvas.getBoundingClientRect().top;
@@ -377,16 +423,6 @@ function describe(canvas, run, shown, event) {
   if (y < view.slots) {
     const names = run.bars.filter((bar) => bar.from <= at && at < bar.to).map((bar) => bar.name);
     return names.length ? `Stages at ${duration(Math.round(at))}: ${names.join(', ')}.` : '';
-  }
-  const row = Math.floor((y - view.slots) / view.slotsHeight * run.workers * run.slots);
-  for (let i = 0; i < run.attempts.length; i += ATTEMPT) {
-    const [worker, slot, stage, subtask, number, lost, from, length, copy] =
-      run.attempts.slice(i, i + ATTEMPT);
-    if (worker * run.slots + slot === row && from <= at && at < from + length) {
-      return `${run.stages[stage]}[${subtask}], attempt ${number}, ran for ${duration(length)} on ` +
-        `TaskManager ${worker}.` + (copy ? ` A copy that ${lost ? 'lost' : 'won'}.` : '') +
-        (lost ? ` Lost: ${run.causes[lost - 1][1]}.` : '');
-    }
   }
   return '';
 }
@@ -412,7 +448,8 @@ const initialState = () => ({
     zoom : null
 });
 const state =
-    {...initialState(), runs : {}, turn : 0, now : Infinity, isPlaying : false, selection : null};
+    {...initialState(), runs : {}, turn : 0, now : Infinity, isPlaying : false, selection : null,
+     pick : null};
 
 function crashSets() {
   if (state.crash === null) return [];
@@ -461,6 +498,8 @@ function paint() {
   for (const name of ['today', 'changed']) {
     draw(byId(name), state.runs[name], shown(), now, state.selection);
   }
+  const {name, attempt} = state.pick ?? {};
+  if (state.runs[name]) drawPick(byId(name), state.runs[name], shown(), attempt);
 }
 
 // Shows this stretch of time, or the nearest one within the runs.
@@ -606,7 +645,9 @@ function table(text, alignments) {
   const rows = text.trimEnd().split('\n').map((line, i) => {
     const row = element('tr');
     row.append(...line.split('\t').map(
-        (cell, column) => element(i === 0 ? 'th' : 'td', cell.replace(' -> ', ' \u2192\u00a0'),
+        (cell, column) => element(i === 0 ? 'th' : 'td',
+                                  cell.replace(' -> ', ' \u2192\u00a0').replace(' +/- ', ' \u00b1\u00a0')
+                                    .replace('\v', ' '),
                                   {className : alignments[column] === 'r' ? 'number' : ''})));
     return row;
   });
@@ -619,10 +660,11 @@ function block({kind, label, text}) {
   if (kind === 'code') return copyable(text, 'Copy the options');
   if (kind === 'command') return copyable(text, 'Copy the command');
   if (kind === 'table') return [table(text, label)];
-  const paragraph = element('p', text);
-  if (kind === 'note') paragraph.prepend(element('b', `${label}: `));
-  setProse(paragraph);
-  return [paragraph];
+  const paragraphs = (kind === 'note' ? text.trimEnd().split('\n') : [text])
+    .map((line) => element('p', line));
+  if (kind === 'note') paragraphs[0].prepend(element('b', `${label}: `));
+  paragraphs.forEach((paragraph) => setProse(paragraph));
+  return paragraphs;
 }
 
 // Only the advice has met all failure types, so any other value gets a command that checks it.
@@ -958,9 +1000,43 @@ function step(by) {
   const stop = found || list[by > 0 ? 0 : list.length - 1];
   const [from, to] = shown();
   state.now = stop.at;
+  state.pick = null;
   if (stop.at < from || stop.at > to) pan((stop.at - (from + to) / 2) / (to - from));
   byId('moment').textContent = `${duration(stop.at)}: ${stop.text}`;
   paint();
+}
+
+// Shows the details of an attempt in the timeline `name`. `at` is the time that was pointed at.
+function pick(name, attempt, at) {
+  state.pick = {name, attempt, at};
+  byId('moment').textContent = describeAttempt(state.runs[name], attempt);
+  paint();
+}
+
+// Those that the timeline has drawn.
+const pickable = (name) => state.runs[name]
+  ? attemptsWithin(state.runs[name], [shown()[0], Math.min(shown()[1], state.now)]) : [];
+
+// Picks the attempt at the same time in the next slot below (1) or above (-1) that has any.
+function pickSlot(name, by) {
+  const own = state.pick?.name === name ? state.pick : null;
+  const at = own?.at ?? (state.now < end() ? state.now : shown()[0]);
+  const beyond = pickable(name).filter(({row}) => !own || (row - own.attempt.row) * by > 0);
+  if (beyond.length === 0) return;
+  const {row} = leastOf(beyond, (each) => each.row * by);
+  pick(name, leastOf(beyond.filter((each) => each.row === row), (each) => timeApart(each, at)), at);
+}
+
+// Picks the next (1) or the previous (-1) attempt in the same slot.
+function pickInSlot(name, by) {
+  if (state.pick?.name !== name) {
+    pickSlot(name, 1);
+    return;
+  }
+  const {row, from} = state.pick.attempt;
+  const found = leastOf(pickable(name).filter((each) => each.row === row && (each.from - from) * by > 0),
+    (each) => each.from * by);
+  if (found) pick(name, found, found.from + found.length / 2);
 }
 
 function setPlaying(isPlaying)
@@ -974,6 +1050,7 @@ function rewind()
 {
     setPlaying(false);
     state.now = Infinity;
+    state.pick = null;
     byId('moment').textContent = HINT;
 }
 
@@ -1003,23 +1080,34 @@ function moving()
     byId('next').onclick = () => step(1);
     byId('back').onclick = () => step(-1);
     byId('whole').onclick = () => zoomTo(0, end());
+    byId('above').onclick = () => pickSlot(state.pick?.name ?? 'changed', -1);
+    byId('below').onclick = () => pickSlot(state.pick?.name ?? 'changed', 1);
 }
 
 function navigable(name) {
   const canvas = byId(name), timeAt = (e) => layout(canvas, shown()).timeAt(e);
   const middle = () => (shown()[0] + shown()[1]) / 2;
-  const keys = {ArrowRight: () => step(1), ArrowLeft: () => step(-1), w: () => zoomBy(.5, middle()),
-    s: () => zoomBy(2, middle()), a: () => pan(-.25), d: () => pan(.25)};
+  const sideways = (by) => (e) => e.shiftKey ? pickInSlot(name, by) : step(by);
+  const keys = {ArrowRight: sideways(1), ArrowLeft: sideways(-1), ArrowDown: () => pickSlot(name, 1),
+    ArrowUp: () => pickSlot(name, -1), w: () => zoomBy(.5, middle()), s: () => zoomBy(2, middle()),
+    a: () => pan(-.25), d: () => pan(.25)};
   let drag = null;
   const tell = (e) => {
-      const text = state.runs[name] && describe(canvas, state.runs[name], shown(), e);
-      if (text)
-          byId('moment').textContent = text;
+    const run = state.runs[name];
+    if (!run) return;
+    const attempt = attemptAt(canvas, run, shown(), e), text = describe(canvas, run, shown(), e);
+    if (attempt) {
+      pick(name, attempt, timeAt(e));
+    } else if (text) {
+      state.pick = null;
+      byId('moment').textContent = text;
+      paint();
+    }
   };
   canvas.onkeydown = (e) => {
     if (!keys[e.key] || e.ctrlKey || e.metaKey || e.altKey) return;
     e.preventDefault();
-    keys[e.key]();
+    keys[e.key](e);
   };
   canvas.addEventListener('wheel', (e) => {
     const pixels = e.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : 40;

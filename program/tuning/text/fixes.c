@@ -51,6 +51,9 @@ static void describe_fixes(const struct selection *selection, struct util_text *
                      "The rows have %" PRIu32 " fix%s for known issues of Flink. \"No fixes\" is "
                      "the job as written.",
                      n, n == 1 ? "" : "es");
+    if (selection_has_advice(selection)) {
+        util_text_add(text, " The advice tries all failure types, so it can have other fixes.");
+    }
     if (written == NULL || selection_has_advice(selection)) {
         return;
     }

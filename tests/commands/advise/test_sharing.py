@@ -31,6 +31,15 @@ class Sharing(Case):
         for field in 'status', 'balanced':
             self.assertEqual(answers[0][field], answers[1][field])
 
+    def test_the_advice_does_not_continue_a_sweep_of_hardened(self):
+        self.user.run('examples', 'all')
+        words = ('all/orders.yaml', '--set=profile=hardened', '--vary=min-pause=5s', '--runs=2',
+                 '--db=hardened.db')
+        self.user.run('sweep', *words, '--exit-zero')
+        errors = self.user.run('advise', *words, codes=(2,)).stderr
+        self.assertIn('advise simulates Flink', errors)
+        self.assertNotIn('has changed', errors)
+
     def assert_reproducible(self, database):
         runs = self.user.sql(
             database, 'SELECT command, seed, fingerprint, min(run_key) FROM run'

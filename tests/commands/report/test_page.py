@@ -9,10 +9,12 @@ import argparse
 import base64
 import contextlib
 import itertools
+import json
 import math
 import os
 import pathlib
 import re
+import shlex
 import sqlite3
 import subprocess
 import sys
@@ -80,6 +82,20 @@ CHECKS = {
         }).map((title) => title.textContent)""",
     'long or unreadable tooltip': """return $("svg title").map((title) => title.textContent)
         .filter((text) => text.length > 400 || /\\de-\\d/.test(text))""",
+    'value on a dashed line': """return charts.flatMap((svg) => $("text.value", svg)
+        .filter((text) => $("path.running", svg).some((path) => {
+            const box = text.getBBox();
+            for (let at = 0; at < path.getTotalLength(); at += 4) {
+                const {x, y} = path.getPointAtLength(at);
+                if (x > box.x && x < box.x + box.width && y > box.y + 3 &&
+                    y < box.y + box.height - 3) return true;
+            }
+            return false;
+        }))).map((text) => text.textContent)""",
+    'too small to tap': """return $(".copy").filter((button) => innerWidth < 500 &&
+        button.offsetHeight < 44).map((button) => button.nextSibling.textContent)""",
+    'without its last line break': """return $("pre.paste").map((pre) => pre.textContent)
+        .filter((text) => !text.endsWith("\\n"))""",
     'not copied': """return $("pre").filter((pre) => {
         if (!/^\\S*recoup |^\\s*[\\w.-]+: /m.test(pre.textContent)) return false;
         if (!pre.previousElementSibling?.matches("button.copy")) return true;
@@ -170,6 +186,7 @@ class Page(unittest.TestCase):
                               capture_output=True)
         if done.returncode != code:
             raise AssertionError(f'exit code {done.returncode}: {done.stderr}')
+        return done.stdout
 
     def grown(self, name, points, *axes):
         path = self.folder / f'{name}.db'
@@ -239,18 +256,56 @@ class Page(unittest.TestCase):
                   self.browser.run(PRELUDE + 'return $("#answer .copy")')]
         steps = [re.findall(r'# Step (\d) of', text) for text in copied if '# Step' in text]
         self.assertEqual(steps, [[str(i + 1)] for i in range(max(len(steps), 2))])
+        pasted = ''.join(text for text in copied if '# Step' in text)
+        (self.folder / 'pasted.yaml').write_text((self.folder / 'steps.yaml').read_text()
+                                                 .replace('config:\n', f'config:\n{pasted}'))
+        self.call('run', 'pasted.yaml')
         self.assertNotRegex(''.join(text for text in copied if not text.startswith('recoup ')),
                             'env.java.|YOUR-')
         self.assertRegex(self.browser.run(PRELUDE + 'return $("#answer")[0].innerText'),
                          r'(?s)^Apply .*# Step 2 .*append -Xrs to the value of .*'
                          r'Risk: .*hang the job.*lose or duplicate rows')
 
+    def test_a_report_has_all_that_the_screen_has(self):
+        self.check_advice('spot', 'spot.yaml')
+        screen = self.call('advise', 'spot.yaml', '--runs=10').partition('\nNext ')[0]
+        page = self.browser.run(PRELUDE + 'return $("#answer")[0].textContent')
+        self.assertRegex(screen, '(?s)Per month.*Further.*Remedy, monthly.*Price')
+        word = re.compile(r'[a-zA-Z]{4,}|\d[\d.]*\d|\d')
+        self.assertEqual([each for each in word.findall(screen) if each not in page], [])
+        further = self.browser.run(PRELUDE + 'return $("#answer p").map((p) => p.textContent)'
+                                   '.filter((text) => text.includes("The job then loses"))')
+        self.assertEqual([text.count('The job then loses') for text in further], [1, 1])
+
+    def offered(self):
+        """The commands of the open page, each with the text that introduces it."""
+        return [(lead, shlex.split(command.replace('\\\n', ''))[1:]) for lead, command in
+                self.browser.run(PRELUDE + '''return $("pre")
+                    .filter((pre) => pre.textContent.startsWith("recoup "))
+                    .map((pre) => [pre.previousElementSibling.previousElementSibling.textContent,
+                                   pre.textContent])''')]
+
+    def test_the_commands_of_a_sweep_do_what_the_page_says(self):
+        self.call('sweep', 'orders.yaml', '--vary=min-pause=10s,1min', '--runs=10', '--db=offer.db')
+        self.call('report', 'offer.db')
+        self.browser.open(self.folder / 'offer.html')
+        (promise, advise), (label, run) = self.offered()
+        self.assertIn('options to paste, tested with all failure types', promise)
+        advice = json.loads(self.call(*advise, '--format=json'))
+        self.assertTrue(advice['lines'])
+        self.assertGreaterEqual(len(advice['deaths']), 7)
+        self.assertIn('To reproduce a run', label)
+        with contextlib.closing(sqlite3.connect(self.folder / 'offer.db')) as connection:
+            stored = {row[0] for row in connection.execute('SELECT fingerprint FROM run')}
+        self.assertIn(json.loads(self.call(*run, '--format=json'))['fingerprint'], stored)
+
     def test_a_grid(self):
         self.check_sweep('orders-grid.yaml')
         labels = self.browser.run(PRELUDE + 'return $("#failovers .narrow text")'
                                   '.map((text) => text.textContent)')
-        self.assertIn('#5 min-pause=1 s', [re.sub(r' \(.*\)', '', text) for text in labels])
-        self.assertIn('Labels show what differs from #', ' '.join(labels))
+        self.assertIn('min-pause=1 s', [re.sub(r' \(.*\)', '', text) for text in labels])
+        self.assertIn('Labels show what differs from min-pause=', ' '.join(labels))
+        self.assertNotRegex(' '.join(labels), r'#\d')
 
     def test_a_command_has_the_options_that_its_label_names(self):
         self.check_advice('advised-grid', 'orders-grid.yaml')
@@ -274,6 +329,13 @@ class Page(unittest.TestCase):
 
     def test_conditions(self):
         self.check_sweep('study.yaml')
+        labels, titles = self.browser.run(PRELUDE + 'return ["text.value", "title"].map((kind) => '
+                                          '$(kind, charts[0]).map((each) => each.textContent))')
+        best, = re.findall(r'min-pause (\d+ \w+) in 3 of 3', self.browser.run(
+            PRELUDE + 'return $(".answer")[0].textContent'))
+        values = set(re.findall(rf'min-pause={best}[^:]*Lost work: ([\d.]+)', ' '.join(titles)))
+        self.assertEqual(len(values), 3)
+        self.assertLessEqual(values, set(labels))
         self.assertRegex(self.browser.run(PRELUDE + 'return $(".answer")[0].textContent'),
                          r'(workers=15;.*workers=50;.*workers=150| in 3 of 3 conditions)\.')
 

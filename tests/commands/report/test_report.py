@@ -362,7 +362,7 @@ class Report(unittest.TestCase):
                   '--set=job.stages.2.sink=kafka', '--vary=min-pause=10s')
         _, text = self.page(os.path.join(self.folder, 'sink.db'))
         self.assertRegex(text.partition('<figure>')[0],
-                         '(?s)<b>Remedy:</b>.*--accept SINK-TWICE</pre>.*<b>Result:</b>')
+                         '(?s)<b>Remedy:</b>.*--accept SINK-TWICE\n</pre>.*<b>Result:</b>')
 
     def test_equal_figures_have_no_different_costs(self):
         self.call('sweep', f'{self.source}/docs/examples/daily.yaml', '--runs=10', '--db=steps.db')

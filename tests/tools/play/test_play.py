@@ -393,6 +393,65 @@ class Play(unittest.TestCase):
                 'type': kind, 'touchPoints': points}})
         self.browser.wait('document.getElementById("moment").textContent.includes("attempt 0")', 10)
 
+    def press(self, key, shift=False):
+        self.browser.run('document.getElementById("today").dispatchEvent(new KeyboardEvent('
+                         '"keydown", {key: arguments[0], shiftKey: arguments[1]}))', key, shift)
+        return self.text('moment')
+
+    def test_keys_reach_every_subtask(self):
+        self.page(self.write_job('kafka', ''), '--no-tune',
+                  '--set=faults=[{at: 9 d, kill: master}]')
+        seen = set()
+        for _ in range(4):  # slots
+            seen.add(self.press('ArrowDown'))
+            for key in 'ArrowLeft', 'ArrowRight':
+                seen.update(self.press(key, shift=True) for _ in range(20))
+        self.assertEqual(len({text.partition(',')[0] for text in seen}), 8 + 16 + 16)
+
+    def test_buttons_reach_the_slots_that_a_finger_covers(self):
+        self.page('../docs/examples/orders', '--no-tune')
+        self.browser.resize(390, 800)
+        seen = []
+        for button in 'below', 'below', 'above':
+            self.assertGreaterEqual(self.browser.run(f'''const button = document.getElementById(
+                "{button}"); button.click(); return button.offsetHeight'''), 44)
+            seen.append(self.text('moment'))
+        self.assertRegex(seen[0], r'^\w+\[\d+\], attempt 0')
+        self.assertEqual([text == seen[0] for text in seen], [True, False, True])
+
+    def test_every_offered_command_does_what_the_page_says(self):
+        def advise():
+            (command,) = self.code()
+            return json.loads(subprocess.run(
+                [self.recoup, *shlex.split(command)[1:], '--format=json'], check=True,
+                capture_output=True, cwd=self.source).stdout)
+
+        self.page(self.write_job('kafka', 'restart-strategy.type: none'), '--no-tune',
+                  '--set=job.stages.write.duration=1min')
+        self.change('document.getElementById("accepted").click()')
+        self.assertIn('this command prints the options to paste', self.text('lines'))
+        self.assertIn('restart-strategy.type', [line['key'] for line in advise()['lines']])
+        self.assert_controls_match_the_run()
+        self.page('../docs/examples/orders', '--no-tune')
+        self.move(PAUSE, '10 s')
+        self.assertIn('tries the best under all failure types, and prints the options to paste',
+                      self.text('lines'))
+        advice = advise()
+        self.assertIn(f'{PAUSE}: 10 s', [line['text'] for line in advice['lines']])
+        self.assertGreaterEqual(len(advice['deaths']), 7)
+        self.assert_controls_match_the_run()
+        self.move(PAUSE, '0 s')
+        self.assertIn('A snapshot pause of 0 s', self.text('warnings'))
+
+    def test_the_page_has_the_monthly_costs_and_each_alternative_apart(self):
+        self.page('../docs/examples/spot', '--no-tune')
+        self.assertRegex(self.text('lines'), '(?s)Per month.*Remedy, monthly.*Price')
+        self.assertEqual(self.browser.run('''return [...document.querySelectorAll("#lines p")]
+            .filter((p) => p.textContent.includes("The job then loses")).length'''), 2)
+        for width in 390, 1280:
+            self.browser.resize(width, 800)
+            self.assertEqual(self.browser.run(CLIPPED), [])
+
     def change(self, script):
         """Runs a script that changes a control, and waits for the new runs."""
         before = self.browser.run('return document.body.dataset.turn')
