@@ -12,6 +12,7 @@
 #define LARGE_MARKER_SIZE 12.0
 #define WHISKER_ROOM 4.0
 #define LABEL_HEIGHT 13.0
+#define DISTANT_STEPS 17u // of 2 px, by which a label may move away from its marker
 #define TRIANGLE 2u // the series with that marker
 #define CELLS_MAX (SETTINGS_LINES_MAX * SETTINGS_VALUES_MAX)
 
@@ -319,7 +320,8 @@ static bool find_distant_box(const struct plot *plot, uint32_t line, uint32_t pl
 {
     const double x = plot->x[place];
     const double lefts[] = {x - width / 2, x + 4, x - 4 - width};
-    for (double gap = LARGE_MARKER_SIZE / 2; gap < 3 * LABEL_HEIGHT; gap += 2) {
+    for (uint32_t step = 0; step < DISTANT_STEPS; step++) {
+        const double gap = LARGE_MARKER_SIZE / 2 + 2.0 * step;
         const double tops[] = {plot->y[line][place] + gap,
                                plot->y[line][place] - gap - LABEL_HEIGHT};
         for (size_t i = 0; i < 6; i++) {

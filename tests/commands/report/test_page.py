@@ -277,6 +277,17 @@ class Page(unittest.TestCase):
                                    '.filter((text) => text.includes("The job then loses"))')
         self.assertEqual([text.count('The job then loses') for text in further], [1, 1])
 
+    def test_an_advice_is_told_apart_from_the_rows_of_its_sweep(self):
+        self.call('advise', 'daily.yaml', '--runs=10', '--db=advised.db')
+        self.call('report', 'advised.db')
+        self.browser.open(self.folder / 'advised.html')
+        prose, labels = self.browser.run(PRELUDE + 'return ["p", ".wide text"].map((kind) => '
+                                         '$(kind).map((each) => each.textContent).join("\\n"))')
+        self.assertRegex(prose, '(?s)The changes need Flink 1.20.*it can have other fixes')
+        merged = re.findall(r'(?m)^(.*) \(and \d+ equal\)$', labels)
+        self.assertTrue(merged)
+        self.assertNotRegex(' '.join(merged), 'flush-interval=(10 s|1 min)|fixes=none')
+
     def offered(self):
         """The commands of the open page, each with the text that introduces it."""
         return [(lead, shlex.split(command.replace('\\\n', ''))[1:]) for lead, command in
