@@ -158,6 +158,9 @@ static void add_changes(const struct selection *selection, const struct grid *gr
 static void add_all(const struct selection *selection, const struct grid *grid, bool has_wrong,
                     struct util_text *text)
 {
+    // The advice can have another value, such as a longer restart delay.
+    const char *start_mark =
+        selection_has_advice(selection) ? TAB "in the sweep\n" : TAB "with the fixes\n";
     bool has_name = true;
 
     for (const struct grid_point *p = grid->points; p < grid->points + grid->n_points; p++) {
@@ -169,7 +172,7 @@ static void add_all(const struct selection *selection, const struct grid *grid, 
             table_add_mean(p, GRID_LOST_WORK, sweep_find_unit(selection->grid, GRID_LOST_WORK),
                            text);
             table_add_mean(p, GRID_DELAY, sweep_find_unit(selection->grid, GRID_DELAY), text);
-            util_text_add(text, find_start(grid, p) == p ? TAB "with the fixes\n" : "\n");
+            util_text_add(text, find_start(grid, p) == p ? start_mark : "\n");
             has_name = false;
         }
     }

@@ -284,6 +284,8 @@ class Page(unittest.TestCase):
         prose, labels = self.browser.run(PRELUDE + 'return ["p", ".wide text"].map((kind) => '
                                          '$(kind).map((each) => each.textContent).join("\\n"))')
         self.assertRegex(prose, '(?s)The changes need Flink 1.20.*it can have other fixes')
+        cells = self.browser.run(PRELUDE + 'return $("td").map((cell) => cell.textContent)')
+        self.assertEqual({'in the sweep', 'with the fixes'} & set(cells), {'in the sweep'})
         merged = re.findall(r'(?m)^(.*) \(and \d+ equal\)$', labels)
         self.assertTrue(merged)
         self.assertNotRegex(' '.join(merged), 'flush-interval=(10 s|1 min)|fixes=none')
