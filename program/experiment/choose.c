@@ -180,14 +180,20 @@ static void drop_harmful(const struct table *table, const struct choice_row *cur
     }
 }
 
+// Clearly, and without clearly fewer silently wrong runs.
+static bool fails_more_in(const struct choice_cell *cell, const struct choice_cell *other)
+{
+    return rate(other, cell, RATING_FAILED) == CLAIM_WORSE &&
+           rate(other, cell, RATING_WRONG) != CLAIM_BETTER;
+}
+
 // A rejected current row sets no limit in the later steps. But a row that avoids its known issue
 // can meet a worse one.
 static void drop_worse_than_rejected(const struct table *table, const struct choice_row *current)
 {
     for (struct choice_row *row = table->rows; row < table->end; row++) {
         for (uint32_t i = 0; is_left(row) && i < table->n_cells; i++) {
-            if (rate(&current->cells[i], &row->cells[i], RATING_FAILED) == CLAIM_WORSE &&
-                rate(&current->cells[i], &row->cells[i], RATING_WRONG) != CLAIM_BETTER) {
+            if (fails_more_in(&row->cells[i], &current->cells[i])) {
                 row->step = CHOICE_MORE_FAILURES;
                 row->cell = i;
             }
@@ -209,6 +215,14 @@ static const struct choice_row *find_least(const struct table *table, enum measu
     return least;
 }
 
+// A failure alerts the owner, so it is no loss in place of a silently wrong run.
+static double replaced_share(const struct table *table, const struct choice_row *row,
+                             const struct choice_row *other)
+{
+    return fmax(0, mean_of(other->cells, table->n_cells, SILENT) -
+                       mean_of(row->cells, table->n_cells, SILENT));
+}
+
 static void keep_least(const struct table *table, enum measure measure, double factor,
                        enum choice_step step)
 {
@@ -220,7 +234,12 @@ static void keep_least(const struct table *table, enum measure measure, double f
     const double limit = factor * mean_of(least->cells, table->n_cells, measure) + SAME_SHARE;
 
     for (struct choice_row *row = table->rows; row < table->end; row++) {
-        if (is_left(row) && mean_of(row->cells, table->n_cells, measure) > limit + ROUNDING) {
+        if (!is_left(row)) {
+            continue;
+        }
+        const double excused = measure == FAILED ? replaced_share(table, row, least) : 0;
+
+        if (mean_of(row->cells, table->n_cells, measure) - excused > limit + ROUNDING) {
             drop(table, row, least, measure, step);
         }
     }
@@ -246,13 +265,13 @@ static bool has_less_delay(const struct choice_row *row, const struct choice_row
     return row->delay > 0 && row->delay < LESS_DELAY * other->delay;
 }
 
-// Clearly, under some type.
+// Under some type.
 static bool fails_more(const struct choice_row *row, const struct choice_row *other,
                        uint32_t n_cells)
 {
     for (uint32_t i = 0; i < n_cells; i++) {
         if (row->cells[i].failed > other->cells[i].failed &&
-            rate(&other->cells[i], &row->cells[i], RATING_FAILED) == CLAIM_WORSE) {
+            fails_more_in(&row->cells[i], &other->cells[i])) {
             return true;
         }
     }

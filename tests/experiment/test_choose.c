@@ -163,6 +163,19 @@ static void wrong_output_comes_before_failures(void **state)
     assert_u64(t.rows[0].cell, 1);
 }
 
+static void a_failure_in_place_of_silent_duplicates_is_no_loss(void **state)
+{
+    (void)state;
+    for (uint32_t failed = 70; failed <= 80; failed += 10) {
+        struct table t = {0};
+
+        add(&t, failed, 40, 1);
+        leave_rows(&t, 20);
+        add(&t, 50, 60, 1);
+        assert_u64(decide(&t), failed == 70 ? 0 : 1);
+    }
+}
+
 static void less_lost_work_does_not_pay_for_wrong_output_without_a_current_row(void **state)
 {
     struct table t = {0};
@@ -317,6 +330,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(wrong_runs_must_not_clearly_rise_under_any_type),
         cmocka_unit_test(a_slower_job_is_ruled_out),
         cmocka_unit_test(wrong_output_comes_before_failures),
+        cmocka_unit_test(a_failure_in_place_of_silent_duplicates_is_no_loss),
         cmocka_unit_test(the_owner_decides_on_over_five_points_or_a_fifth_of_the_cost),
         cmocka_unit_test(less_lost_work_does_not_pay_for_wrong_output_without_a_current_row),
         cmocka_unit_test(less_delay_decides_between_equal_costs),
