@@ -140,7 +140,7 @@ static uint32_t check_run(const struct experiment_run *run, struct util_text *pr
     if (!run->record.facts.limited &&
         !run_record_cost(&run->record, RUN_COST_EFFECTIVE_DELAY, &delay_ns)) {
         util_text_add(problems, "the job does not finish even without a failure, so its delay "
-                                "is unknown; raise or remove 'stop-at'\n");
+                                "is unknown; 'recoup run' gives the cause\n");
         return CHECK_CODE_FAILED;
     }
     return CHECK_CODE_DONE;
