@@ -88,12 +88,16 @@ static void describe_direct_remedy(const struct hazard_context *context, struct 
         const struct scenario_connector *connector = scenario_connectors_at(i);
 
         if (connector->upsert != NULL && hazard_has_sink(context, connector->name)) {
-            util_text_format(text, "Write by a stable primary key, and then state `sink: %s`.",
+            util_text_format(text,
+                             "To prevent duplicates, write by a stable primary key, and then state "
+                             "`sink: %s`.",
                              connector->upsert);
             return;
         }
     }
-    util_text_add(text, "Give a table a primary key, or let a stream's readers drop duplicates.");
+    util_text_add(text,
+                  "To prevent duplicates, give a table a primary key, or let a stream's readers "
+                  "drop them.");
 }
 
 // Returns the type under which compaction clearly prevents the most duplicates of a row, or NONE.
@@ -150,7 +154,7 @@ void advice_describe_remedy(const struct advice *advice, struct util_text *text)
     } else if (hazard_job_has(&context.job, JOB_DIRECT_WRITER)) {
         describe_direct_remedy(&context, text);
     } else {
-        util_text_add(text, finding.remedy);
+        util_text_format(text, "To prevent duplicates, change the job. %s", finding.remedy);
     }
 }
 

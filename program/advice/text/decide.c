@@ -239,6 +239,10 @@ static void describe_declining(const struct advice *advice, struct util_text *te
                      advice->plan.n_findings > 0 ? "set only the options above"
                                                  : "keep the current options",
                      advice_trades_failures(advice) ? ", and let the job fail" : "");
+    if (advice_find_types(advice, advice->chosen, ADVICE_SILENT, 0) != 0) {
+        util_text_add(text, " Today's duplicates then remain, so also change the sink, or check "
+                            "its output after each failure.");
+    }
     // The note on the damage says this if some run has left rows.
     if (advice_trades_failures(advice) &&
         advice_find_types(advice, advice->chosen, ADVICE_LEFT_ROWS, 0) == 0) {
