@@ -259,6 +259,23 @@ bool hazard_names_storage(const struct scenario *scenario)
                              value->origin == SCENARIO_OVERRIDE);
 }
 
+const char *hazard_assumed_storage(const struct hazard_context *context,
+                                   const struct scenario *scenario)
+{
+    const struct scenario_flink_value directory =
+        hazard_lookup(context, CONFIG_MASTER, KEY_STORAGE_DIR);
+    const struct scenario_storage_scheme *scheme =
+        directory.is_set ? scenario_storage_scheme_of(directory.text) : NULL;
+
+    if (hazard_names_storage(scenario) ||
+        (directory.is_set && strstr(directory.text, HAZARD_PLACEHOLDER) == NULL) ||
+        !hazard_recovers(&(struct hazard_check){.context = context})) {
+        return NULL;
+    }
+    return scenario_storage_profile(scheme != NULL ? scheme->kind : scenario->config.storage.kind)
+        ->title;
+}
+
 bool hazard_is_streaming(struct hazard_check *check)
 {
     if (check->context->job.is_known || hazard_value_is(check, "execution.runtime-mode", "batch") ||

@@ -77,6 +77,10 @@ bool hazard_is_object_store(struct hazard_check *check);
 bool hazard_states_storage(const struct scenario *scenario);
 // The same, unless only its preset does.
 bool hazard_names_storage(const struct scenario *scenario);
+// The title of the storage that holds the event log of a scenario, if no file names that storage.
+// Otherwise, and without job recovery, NULL.
+const char *hazard_assumed_storage(const struct hazard_context *context,
+                                   const struct scenario *scenario);
 // Whether there is no job and the configuration looks like that of a streaming job.
 bool hazard_is_streaming(struct hazard_check *check);
 // Where main() runs. CONFIG_MODE_SESSION: in the client, and so only once.

@@ -227,19 +227,10 @@ static void describe_kept_faults(const struct scenario *scenario, struct util_te
 
 static void describe_assumed_storage(const struct advice *advice, struct util_text *text)
 {
-    const struct scenario *scenario = &advice->job.scenario;
     const struct hazard_context context = advice_context_with_plan(advice);
-    const struct scenario_flink_value directory =
-        hazard_lookup(&context, CONFIG_MASTER, KEY_STORAGE_DIR);
-    const struct scenario_storage_scheme *scheme =
-        directory.is_set ? scenario_storage_scheme_of(directory.text) : NULL;
-    const char *name =
-        scenario_storage_profile(scheme != NULL ? scheme->kind : scenario->config.storage.kind)
-            ->title;
+    const char *name = hazard_assumed_storage(&context, &advice->job.scenario);
 
-    if (name != NULL && !hazard_names_storage(scenario) &&
-        (!directory.is_set || strstr(directory.text, HAZARD_PLACEHOLDER) != NULL) &&
-        hazard_recovers(&(struct hazard_check){.context = &context})) {
+    if (name != NULL) {
         util_text_format(text, " The event log is on %s (--set storage=NAME).", name);
     }
 }
