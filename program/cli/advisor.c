@@ -17,9 +17,16 @@ bool cli_many_sweep(struct cli_many *many, struct sweep_options *options,
     options->workers = many->workers;
     options->events = cli_many_events(many, "runs");
     options->simulations = many->simulations;
+    // The sweep counts its own runs.
+    many->progress.later = many->runs_after_sweep;
+    many->progress.is_estimated = many->runs_after_sweep > 0 ||
+                                  options->sweep->replications.is_raced ||
+                                  options->sweep->replications.until;
     sweep_outcome_release(outcome);
     const bool succeeded = sweep_run_all(options, outcome);
 
+    many->progress.done += outcome->ran;
+    many->progress.is_estimated = true;
     cli_many_close_line(many);
     return succeeded;
 }
@@ -52,10 +59,35 @@ int cli_complain_sweep(const struct scenario_sweep *sweep, int error)
     return scenario_or_exit(error) == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
 }
 
+// How many runs follow depends on their results. These are the medians of generated jobs, in cells.
+static void expect_runs(struct cli_many *many, const struct scenario *scenario)
+{
+    static const struct {
+        uint32_t fixes, sweep, advice;
+    } plain = {4, 30, 50}, with_sink = {4, 55, 250};
+    const struct hazard_context context = hazard_context_of_scenario(scenario);
+    const bool has_sink = hazard_can_duplicate(&context.job);
+    const struct cli_arguments *arguments = many->arguments;
+    const uint64_t before =
+        (has_sink ? with_sink : plain).fixes + (cli_arguments_value(arguments, "no-tune") == NULL
+                                                    ? (has_sink ? with_sink : plain).sweep
+                                                    : 0);
+
+    if (!cli_command_is(arguments->command, "sweep")) {
+        many->runs_after_sweep = (uint64_t)(has_sink ? with_sink : plain).advice * many->runs;
+    }
+    many->progress.later = before * many->runs + many->runs_after_sweep;
+    many->progress.is_estimated = true;
+}
+
 static enum advise_status execute(void *context, struct experiment_table *table)
 {
     struct cli_advisor *c = context;
 
+    if (!c->expects_runs && table->n_cases > 0) {
+        expect_runs(&c->shared, &table->cases[0].scenario);
+        c->expects_runs = true;
+    }
     if (c->cells != NULL && pool_clock_ns() - c->saved_ns >= NS_PER_S) {
         database_cell_store_save(c->cells);
         c->saved_ns = pool_clock_ns();

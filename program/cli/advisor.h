@@ -22,6 +22,7 @@ struct cli_advisor {
     struct database_cell_store *cells; // borrowed; NULL unless the command keeps them
     int64_t saved_ns;                 // when they last were
     int code;                         // of the last table
+    bool expects_runs;                // the progress has its estimate
     char today[CLI_DATE_SIZE];
 };
 

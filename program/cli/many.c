@@ -97,7 +97,6 @@ static void show_remark(void *context, const char *line)
 static void tick(void *context, uint64_t ended, uint64_t wanted)
 {
     struct cli_many *many = context;
-    char line[64];
 
     if (cli_signals_came(&many->signals)) {
         cli_many_close_line(many);
@@ -107,9 +106,11 @@ static void tick(void *context, uint64_t ended, uint64_t wanted)
         }
         many->waiting = true;
     } else {
-        (void)snprintf(line, sizeof(line), "%" PRIu64 " of %" PRIu64 " %s", ended, wanted,
-                       many->counted);
-        cli_many_progress(many, line, pool_clock_ns());
+        struct util_text line = {0};
+
+        cli_progress_describe(&many->progress, ended, wanted, pool_clock_ns(), &line);
+        cli_many_progress(many, util_text_string(&line), pool_clock_ns());
+        util_text_release(&line);
     }
 }
 
@@ -122,9 +123,16 @@ static bool drain(void *context)
 
 struct pool_events cli_many_events(struct cli_many *many, const char *counted)
 {
-    many->counted = counted;
-    many->said_ns = pool_clock_ns();
-    return (struct pool_events){many, drain, tick, cli_many_progress, show_remark};
+    struct cli_progress *progress = &many->progress;
+    const bool goes_on = progress->started_ns != 0 && counted != NULL &&
+                         progress->counted != NULL && strcmp(counted, progress->counted) == 0;
+
+    if (!goes_on) {
+        progress->counted = counted;
+        progress->done = 0;
+        progress->started_ns = many->said_ns = pool_clock_ns();
+    }
+    return (struct pool_events){many, drain, tick, show_remark};
 }
 
 int cli_many_execute(struct cli_many *many, struct experiment_table *table)
@@ -134,8 +142,10 @@ int cli_many_execute(struct cli_many *many, struct experiment_table *table)
     int code;
 
     table->simulations = many->simulations;
+    cli_progress_begin_batch(&many->progress, (uint64_t)table->n_cases * table->n_seeds);
     result = experiment_fill(table, many->workers, &events);
     cli_many_close_line(many);
+    many->progress.done += table->ended;
     many->made += table->ended;
     code = cli_signals_exit(&many->signals);
     if (result == EXPERIMENT_OUTSIDE) {

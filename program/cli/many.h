@@ -6,6 +6,7 @@
 
 #include "cli/command.h"
 #include "cli/overrides.h"
+#include "cli/progress.h"
 #include "cli/signals.h"
 #include "experiment/pool/pool.h"
 #include "experiment/table.h"
@@ -29,7 +30,8 @@ struct cli_many {
     bool waiting;                         // it was said that what runs is waited for
     uint64_t made;                        // runs, by all calls of cli_many_execute
     struct experiment_counter *simulations; // borrowed; may be NULL
-    const char *counted;                  // "runs"
+    struct cli_progress progress;
+    uint64_t runs_after_sweep; // that the command expects to make
     int64_t said_ns;
 };
 
@@ -43,8 +45,8 @@ void cli_many_release(struct cli_many *many);
 // wrong with it.
 int cli_many_load(struct cli_many *many, const char *const *sets, uint32_t n_sets,
                   struct scenario *scenario);
-// Progress and interruption of a table that counts something else; the line of the progress is
-// to be closed before anything else is printed.
+// Progress and interruption of a batch of work. `counted` is as in struct cli_progress, and another
+// one starts a new count. The line of the progress is to be closed before anything else is printed.
 struct pool_events cli_many_events(struct cli_many *many, const char *counted);
 // Shows a line of progress: in place on a terminal, and every ten seconds elsewhere. `context` is a
 // struct cli_many.

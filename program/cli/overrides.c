@@ -34,11 +34,17 @@ static int collect_failure(struct cli_overrides *overrides, const struct cli_arg
     struct scenario_failure *failure = &overrides->failure;
 
     failure->pause_ns = (int64_t)cli_arguments_number(arguments, "longest-pause", 0);
-    if (name != NULL) {
+    failure->is_all = name != NULL && strcmp(name, SCENARIO_FAILURE_ALL) == 0;
+    if (failure->is_all && arguments->command->job != CLI_ADVISES_JOB) {
+        cli_complain("--failure: this command takes one type; recoup sweep takes 'all'");
+        return CLI_USAGE;
+    }
+    if (name != NULL && !failure->is_all) {
         failure->type = scenario_failure_find(name);
     }
     if (failure->type == SCENARIO_FAILURE_COUNT) {
-        cli_complain("--failure: expected " SCENARIO_FAILURE_WORDS ", scenario or none, found '%s'",
+        cli_complain("--failure: expected " SCENARIO_FAILURE_WORDS ", scenario%s, found '%s'",
+                     arguments->command->job == CLI_ADVISES_JOB ? ", none or all" : " or none",
                      name);
         return CLI_USAGE;
     }

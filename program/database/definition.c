@@ -44,6 +44,9 @@ static void define_replications(const struct scenario_replications *replications
     if (replications->is_stepwise) {
         util_json_put_bool(json, "one_at_a_time", true);
     }
+    if (replications->is_raced) {
+        util_json_put_u64(json, "raced_to", replications->at_most);
+    }
     if (replications->until) {
         util_json_put_u64(json, "at_most", replications->at_most);
         util_json_put_u64(json, "batch", replications->batch);
@@ -152,6 +155,15 @@ bool database_point_is_in_first_path(const struct scenario_sweep *sweep, uint32_
         is_included = database_point_is_in_step(sweep, condition->fixed_point, a, point);
     }
     return is_included;
+}
+
+uint32_t database_point_least_runs(const struct scenario_sweep *sweep, uint32_t point)
+{
+    const struct scenario_condition *condition = &sweep->conditions[sweep->points[point].condition];
+    const bool is_start = point == condition->current_point || point == condition->fixed_point;
+
+    return sweep->replications.is_raced && is_start ? sweep->replications.at_most
+                                                    : sweep->replications.at_least;
 }
 
 uint32_t database_sweep_count_points(const struct scenario_sweep *sweep)

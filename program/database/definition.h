@@ -20,6 +20,9 @@ uint32_t database_step_axis(uint32_t step, uint32_t n_axes, uint32_t last);
 // Whether a point runs if each condition keeps its current values. Only a stepwise sweep omits
 // some.
 bool database_point_is_in_first_path(const struct scenario_sweep *sweep, uint32_t point);
+// The runs that a point has whatever the results. A race gives all runs to the job as written and
+// to its current values.
+uint32_t database_point_least_runs(const struct scenario_sweep *sweep, uint32_t point);
 // The number of points that a complete sweep has run. It does not depend on what is chosen.
 uint32_t database_sweep_count_points(const struct scenario_sweep *sweep);
 

@@ -359,6 +359,15 @@ static void from_version_15(struct database *database)
     extract_choices(database);
 }
 
+// Version 16 raced no values.
+static void from_version_16(struct database *database)
+{
+    struct util_text sql = {0};
+
+    database_schema_races(&sql);
+    database_script_text(database, &sql);
+}
+
 static bool lacks_json_operators(void)
 {
     return sqlite3_libversion_number() < 3038000;
@@ -444,6 +453,9 @@ static void migrate(struct database *database, int64_t version)
     }
     if (version <= 15) {
         from_version_15(database);
+    }
+    if (version <= 16) {
+        from_version_16(database);
     }
     complete(database);
     database_metrics(database);

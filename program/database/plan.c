@@ -227,7 +227,7 @@ static void write_points(struct database_plan *plan, struct database *database, 
     for (uint32_t i = 0; database->code == SQLITE_OK && i < plan->sweep->n_points; i++) {
         if (plan->point_ids[i] != 0) {
             DATABASE_EXECUTE(&update, i, plan->sweep->points[i].label, plan->point_ids[i]);
-        } else if (plan->options.wanted == NULL || plan->options.wanted[i]) {
+        } else if (plan->options.runs == NULL || plan->options.runs[i] > 0) {
             insert_point(plan, database, &insert, i);
             *has_grown = true;
         }
@@ -311,8 +311,11 @@ static void write_all(struct database_plan *plan, struct database *database)
     }
     database_write_conditions(database, plan);
     for (uint32_t i = 0; i < plan->sweep->n_points; i++) {
+        const uint32_t least = database_point_least_runs(plan->sweep, i);
+        const uint32_t wanted = plan->options.runs != NULL ? plan->options.runs[i] : 0;
+
         if (plan->point_ids[i] != 0) {
-            database_plan_add(plan, database, i, 0, plan->sweep->replications.at_least);
+            database_plan_add(plan, database, i, 0, wanted > least ? wanted : least);
         }
     }
     settle_rows(plan, database);

@@ -35,8 +35,9 @@ struct database_plan_options {
     uint32_t model;  // its version
     uint32_t shard;  // 1 to shards
     uint32_t shards; // 1: all
-    // By point: it is added. Points that the database holds are always planned. NULL: all.
-    const bool *wanted;
+    // By point: its replications, or 0 to leave it out. Points that the database holds are always
+    // planned. NULL: all points, as the sweep defines.
+    const uint32_t *runs;
     const char *command; // for database_plan_set_resume_command; may be NULL
     const char *arguments; // with which `sweep` and `advise` make this sweep; may be NULL
 };
@@ -64,6 +65,10 @@ void database_plan_keys(struct database_plan *plan, const struct scenario_sweep 
 // another sweep of this name: `message` says what differs and what to do, and `reason` only what
 // differs. `*code`: a SQLite code.
 bool database_plan_match(struct database_plan *plan, struct database *database, int *code);
+// Whether the file at `path` holds a sweep, but none with the name and the values of `sweep`, which
+// may be NULL. If so, it appends the arguments that made a stored one, as far as they are known.
+bool database_holds_other_sweep(const char *path, const struct scenario_sweep *sweep,
+                                struct util_text *arguments);
 void database_plan_release(struct database_plan *plan); // accepts a zeroed one
 
 // The key of a run.

@@ -12,6 +12,7 @@
 #include "database/identity.h"
 #include "database/query.h"
 #include "database/source_digest.h"
+#include "util/names.h"
 #include "util/stored.h"
 
 // What the database holds under the sweep's name.
@@ -340,4 +341,37 @@ bool database_plan_match(struct database_plan *plan, struct database *database, 
     util_text_clear(&database->reason);
     util_text_clear(&database->message);
     return true;
+}
+
+bool database_holds_other_sweep(const char *path, const struct scenario_sweep *sweep,
+                                struct util_text *arguments)
+{
+    struct util_text definition = {0};
+    struct database database = {0};
+    bool is_other = false;
+
+    if (util_is_file(path) && database_open_reading(&database, path) == DATABASE_READING) {
+        if (sweep != NULL) {
+            database_sweep_definition(sweep, &definition);
+        }
+        // Runs of another build get a message of their own from database_plan_match.
+        struct database_statement s = DATABASE_PREPARE(
+            &database,
+            "SELECT name = ?1 AND (source_digest IS NOT ?3 OR "
+            "json_extract(" DATABASE_SWEEP_DEFINITION_SQL
+            ", '$.axes') = json_extract(?2, '$.axes')) AS is_same, arguments FROM sweep"
+            " WHERE kind = 'sweep' AND " DATABASE_SWEEP_PARENT_SQL " IS NULL"
+            " ORDER BY is_same DESC, name = ?1 DESC, id",
+            sweep != NULL ? sweep->name : "", sweep != NULL ? util_text_string(&definition) : "{}",
+            database_source_digest());
+
+        is_other = database_statement_row(&s) && sqlite3_column_int(s.statement, 0) == 0;
+        if (is_other && arguments != NULL) {
+            util_text_add(arguments, database_column_text(s.statement, 1));
+        }
+        database_statement_release(&s);
+    }
+    database_close(&database);
+    util_text_release(&definition);
+    return is_other;
 }

@@ -283,6 +283,15 @@ void database_schema_arguments(struct util_text *sql)
     util_text_add(sql, "ALTER TABLE sweep ADD COLUMN arguments TEXT;\n");
 }
 
+void database_schema_races(struct util_text *sql)
+{
+    util_text_add(sql, "ALTER TABLE point_role ADD COLUMN scaled_lost_work_ns REAL;"
+                       "ALTER TABLE point_role ADD COLUMN scaled_delay_ns REAL;"
+                       "ALTER TABLE point_role ADD COLUMN scaled_bytes REAL;"
+                       "ALTER TABLE point_role ADD COLUMN scaled_requests REAL;"
+                       "ALTER TABLE point_role ADD COLUMN change_state TEXT;\n");
+}
+
 void database_schema_earlier_findings(struct util_text *sql)
 {
     util_text_add(sql, "CREATE TABLE IF NOT EXISTS main.harm_test("
@@ -322,4 +331,5 @@ void database_schema(struct util_text *sql)
     database_cells_schema(sql);
     database_schema_arguments(sql);
     database_advice_schema(sql);
+    database_schema_races(sql);
 }

@@ -37,6 +37,8 @@ void database_schema_claims(struct util_text *sql);
 void database_schema_recommendations(struct util_text *sql);
 // Adds sweep.arguments, which is null in the rows of earlier versions.
 void database_schema_arguments(struct util_text *sql);
+// Adds the columns of point_role for the scaled means of a race, and for the overall change.
+void database_schema_races(struct util_text *sql);
 // The tables harm_test and known_issue, unless they exist. Only earlier releases had such rows.
 void database_schema_earlier_findings(struct util_text *sql);
 

@@ -12,8 +12,8 @@
 #include "util/allocate.h"
 
 static const char *const view_names[] = {
-    "v_summary_failover", "v_summary",        "v_run",       "v_fault", "v_point", "v_setting",
-    "v_advice",           "v_advice_failure", "v_advice_run"};
+    "v_summary_failover", "v_summary",        "v_run",        "v_fault", "v_point", "v_setting",
+    "v_advice",           "v_advice_failure", "v_advice_run", "v_table"};
 
 // Appends SQL as formatted by SQLite, in which %w is a name between double quotes and %Q a string.
 static void add_quoted(struct util_text *sql, const char *format, ...)
@@ -80,10 +80,20 @@ static void name_setting(sqlite3_context *context, int n_arguments, sqlite3_valu
     util_text_release(&name);
 }
 
+// In v_table, a row has only the values that the screen shows for it. A GROUP BY of one setting
+// then mixes in neither the rows of other sections nor the job as written.
+static void add_table_column(struct util_text *columns, const char *name, const char *axis_ids)
+{
+    add_quoted(columns,
+               ", iif(is_as_written OR (section_id NOT IN (%s) AND NOT EXISTS (SELECT 1 FROM axis"
+               " WHERE id IN (%s) AND role = 'condition')), NULL, v_setting.\"%w\") AS \"%w\"",
+               axis_ids, axis_ids, name, name);
+}
+
 // Axes of different sweeps share a column if it has the same name. The axis `failure` needs
 // none, because every row has its failure type.
 static void add_settings(struct database *database, struct util_text *columns,
-                         struct util_text *advised_columns)
+                         struct util_text *advised_columns, struct util_text *table_columns)
 {
     database_define_function(database, "setting_column", 4, name_setting);
     struct database_statement s = DATABASE_PREPARE(
@@ -95,8 +105,10 @@ static void add_settings(struct database *database, struct util_text *columns,
         " SELECT iif(title IN ('sweep', 'failure', 'runs', 'failed', 'wrong_output',"
         "  'lost_slot_hours',"
         "  'delay_min', 'bytes_written', 'requests', 'is_current', 'is_recommended', "
-        "  'point_id', 'lost_change_percent', 'weight'), 'axis_', '')"
-        " || title || iif(k > 1, '_' || k, ''), group_concat(id)"
+        "  'point_id', 'lost_change_percent', 'weight', 'section', 'is_as_written'), 'axis_', '')"
+        " || title || iif(k > 1, '_' || k, ''), group_concat(id),"
+        " max(path <> '" SCENARIO_SWEEP_FIXES_AXIS
+        "' AND sweep_id NOT IN (" DATABASE_SENSITIVITY_SWEEPS_SQL "))"
         " FROM ranked GROUP BY title, k ORDER BY min(id)");
     while (database_statement_row(&s)) {
         const size_t start = columns->size;
@@ -112,6 +124,10 @@ static void add_settings(struct database *database, struct util_text *columns,
                       strcmp(database_column_text(s.statement, 0), SCENARIO_SWEEP_FIXES_AXIS) == 0
                           ? ", 'advised'"
                           : util_text_string(columns) + start);
+        if (sqlite3_column_int(s.statement, 2) != 0) {
+            add_table_column(table_columns, database_column_text(s.statement, 0),
+                             database_column_text(s.statement, 1));
+        }
     }
     database_statement_release(&s);
 }
@@ -172,10 +188,13 @@ static void define_settings(struct util_text *sql, const char *columns, const ch
         "  SELECT sweep.name AS sweep%s, point_role.failure, count(*) AS runs,"
         "    sum(state <> 'FINISHED') AS failed, sum(" DATABASE_WRONG_OUTPUT_SQL
         ") AS wrong_output,"
-        "    avg(" LOST_WORK_SQL ") / 3.6e12 AS lost_slot_hours,"
-        "    avg(" DELAY_SQL ") / 6e10 AS delay_min,"
-        "    avg(coalesce(io_faultless_event_store_bytes, io_event_store_bytes)) AS bytes_written,"
-        "    avg(coalesce(io_faultless_server_requests, " DATABASE_REQUESTS_SQL ")) AS requests,"
+        "    coalesce(scaled_lost_work_ns, avg(" LOST_WORK_SQL ")) / 3.6e12 AS lost_slot_hours,"
+        "    coalesce(scaled_delay_ns, avg(" DELAY_SQL ")) / 6e10 AS delay_min,"
+        "    coalesce(scaled_bytes,"
+        "      avg(coalesce(io_faultless_event_store_bytes, io_event_store_bytes))) AS "
+        "bytes_written,"
+        "    coalesce(scaled_requests,"
+        "      avg(coalesce(io_faultless_server_requests, " DATABASE_REQUESTS_SQL "))) AS requests,"
         "    point_role.is_current, is_recommended, point.id AS point_id, lost_change_percent,"
         "    lost_change_low_percent, lost_change_high_percent, point_role.verdict,"
         "    point_role.reason, is_common, condition_label,"
@@ -184,7 +203,7 @@ static void define_settings(struct util_text *sql, const char *columns, const ch
         "    lost_change_state, is_on_front,"
         // The advice of an earlier rule can be harmful.
         "    iif(sweep.selection <> %u, 'none', point_role.status) AS status,"
-        "    avg(weight) AS weight"
+        "    avg(weight) AS weight, change_state"
         "  FROM point JOIN sweep ON sweep.id = point.sweep_id JOIN run ON run.point_id = point.id"
         "  LEFT JOIN point_origin ON point_origin.point_id = point.id"
         "  LEFT JOIN point_role ON point_role.point_id = point.id GROUP BY point.id",
@@ -195,7 +214,7 @@ static void define_settings(struct util_text *sql, const char *columns, const ch
         "    a.lost_slot_hours, a.delay_min, usual.bytes_written, usual.requests, 0, 1, NULL,"
         "    NULL, NULL, NULL, 'recommended', 'the sweep lacks the advised configuration', 0,"
         "    condition_label, usual.bytes_written, usual.requests, NULL, NULL,"
-        "    iif(advice.selection <> %u, 'none', point_role.status), a.weight"
+        "    iif(advice.selection <> %u, 'none', point_role.status), a.weight, NULL"
         "  FROM (" ADVICE_SQL ") AS advice"
         "  JOIN point ON point.sweep_id = advice.sweep_id AND label = similar_point"
         "  JOIN point_origin ON point_origin.point_id = point.id"
@@ -204,6 +223,32 @@ static void define_settings(struct util_text *sql, const char *columns, const ch
         "  JOIN v_advice_failure AS a ON a.sweep = advice.sweep AND a.choice = usual.choice"
         "    AND a.failure = advice.failure WHERE advice.point IS NULL;\n",
         advised_columns, DATABASE_SELECTION_VERSION);
+}
+
+// A sweep with steps has a section for each setting, and the center of a step is in several.
+static void define_table(struct util_text *sql, const char *columns)
+{
+    util_text_format(
+        sql,
+        "CREATE VIEW v_table AS WITH listed AS ("
+        "  SELECT point.id AS point_id, point.sweep_id, EXISTS (SELECT 1 FROM axis_value JOIN axis"
+        "    ON axis.id = axis_id WHERE point_id = point.id AND text = 'none'"
+        "    AND path = '" SCENARIO_SWEEP_FIXES_AXIS "') AS is_as_written"
+        "  FROM point WHERE sweep_id NOT IN (" DATABASE_SENSITIVITY_SWEEPS_SQL ")),"
+        " section AS ("
+        "  SELECT point_id, axis.id AS section_id, name AS section,"
+        "    count(*) OVER (PARTITION BY axis.id, center_point_id) AS n_rows"
+        "  FROM step JOIN listed USING (point_id)"
+        "  JOIN axis ON axis.sweep_id = listed.sweep_id AND axis.n = axis_n"
+        "  WHERE NOT is_as_written),"
+        " shown AS ("
+        "  SELECT point_id, is_as_written, section_id, section FROM listed"
+        "  LEFT JOIN (SELECT * FROM section WHERE n_rows > 1) USING (point_id))"
+        " SELECT sweep, section%s, is_as_written, condition_label, failure, runs, failed,"
+        "   wrong_output, lost_slot_hours, delay_min, bytes_written, requests, verdict,"
+        "   change_state, point_id"
+        " FROM shown JOIN v_setting USING (point_id);\n",
+        columns);
 }
 
 // `columns` selects a point's value of each axis, and `names` lists these columns of v_point. Both
@@ -261,6 +306,7 @@ int database_views(struct database *database)
     struct util_text sql = {0};
     struct util_text columns = {0};
     struct util_text other = {0};
+    struct util_text table = {0};
 
     add_drops(&sql);
     define_advice(&sql);
@@ -268,8 +314,10 @@ int database_views(struct database *database)
     define_runs(&sql, util_text_string(&columns), util_text_string(&other));
     util_text_clear(&columns);
     util_text_clear(&other);
-    add_settings(database, &columns, &other);
+    add_settings(database, &columns, &other, &table);
     define_settings(&sql, util_text_string(&columns), util_text_string(&other));
+    define_table(&sql, util_text_string(&table));
+    util_text_release(&table);
     util_text_release(&columns);
     util_text_release(&other);
     database_script_text(database, &sql);

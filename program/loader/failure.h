@@ -30,6 +30,7 @@ enum scenario_failure_type {
     "crash, shutdown, node-loss, drain, taskmanager-loss, taskmanager-node-loss, pause"
 #define SCENARIO_FAILURE_CHOICES                                                                   \
     "crash|shutdown|node-loss|drain|taskmanager-loss|taskmanager-node-loss|pause|scenario|none"
+#define SCENARIO_FAILURE_ALL "all"                                     // only for a sweep
 #define SCENARIO_FAILURE_RANDOM_TIME "{uniform: {from: 0%, to: 100%}}" // as a fault's `at`
 #define SCENARIO_ASSUMED_PAUSE_NS (30 * NS_PER_S)
 
@@ -46,6 +47,7 @@ struct scenario_failure_info {
 
 struct scenario_failure {
     enum scenario_failure_type type;
+    bool is_all;      // a sweep runs every type, and `type` is only that of its own condition
     int64_t pause_ns; // of PAUSED; 0: SCENARIO_ASSUMED_PAUSE_NS
     bool has_grace;   // of STOPPED and DRAINED; otherwise it is 30 s, as on Kubernetes
     int64_t grace_ns;

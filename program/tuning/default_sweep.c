@@ -41,7 +41,9 @@ static bool is_overridden(const struct advise_job *job, const char *set)
 
 static void draft_failure(const struct scenario_failure *failure, struct scenario_sweep_draft *root)
 {
-    scenario_draft_text(root, "failure", "%s", scenario_failure_info(failure->type)->word);
+    scenario_draft_text(root, "failure", "%s",
+                        failure->is_all ? SCENARIO_FAILURE_ALL
+                                        : scenario_failure_info(failure->type)->word);
     if (failure->pause_ns > 0) {
         char pause[SCENARIO_UNITS_TEXT];
         scenario_units_duration_text(failure->pause_ns, pause);
@@ -281,6 +283,12 @@ static void draft_default_axes(struct proposal *proposal, bool has_tables,
     draft_axis(proposal, "recovery-timeout", KEY_WORKER_WAIT, &timeouts, axes);
 }
 
+// With any other axis but the failure, each file is a condition for the values of that axis.
+static bool compares_files(const struct advise_job *job)
+{
+    return job->input.n_vary == (advise_job_varies(job, SCENARIO_SWEEP_FAILURE_AXIS) ? 2 : 1);
+}
+
 static void draft_given_axis(struct proposal *proposal, const char *vary,
                              struct scenario_sweep_draft *axes)
 {
@@ -299,6 +307,9 @@ static void draft_given_axis(struct proposal *proposal, const char *vary,
     } else {
         scenario_draft_text(axis, "path", "%s", path);
     }
+    if (strcmp(path, SCENARIO_SWEEP_CONFIG_AXIS) == 0 && compares_files(proposal->job)) {
+        scenario_draft_text(axis, "role", "setting");
+    }
     util_text_char(&values, '[');
     scenario_list_redact(&values, vary + strlen(path) + 1);
     util_text_char(&values, ']');
@@ -314,16 +325,37 @@ const char *tuning_sweep_name(const struct advise_job *job)
     return job->scenario.name[0] != '\0' ? job->scenario.name : "job";
 }
 
-static uint32_t count_replications(const struct advise_job *job)
+// A sweep has the runs that its user asks for. For the advice, that number is only the least.
+static uint32_t count_given_runs(const struct advise_job *job)
 {
-    const uint32_t usual =
-        hazard_can_duplicate(&job->context.job) ? advise_many_runs(job) : advise_few_runs(job);
-
-    // A sweep has the runs that its user asks for.
-    if (job->input.has_given_seeds && job->input.sweep == NULL) {
+    if (job->input.sweep == NULL) {
         return job->input.seeds;
     }
-    return usual;
+    return hazard_can_duplicate(&job->context.job) ? advise_many_runs(job) : advise_few_runs(job);
+}
+
+// One setting for several conditions, and a comparison of files, need all runs of every value.
+static bool can_race(const struct scenario_sweep *sweep)
+{
+    for (uint32_t a = 0; a < sweep->n_axes; a++) {
+        if (strcmp(sweep->axes[a].path, SCENARIO_SWEEP_CONFIG_AXIS) == 0) {
+            return false;
+        }
+    }
+    return sweep->adds_current && sweep->n_conditions == 1;
+}
+
+void tuning_adapt_runs(const struct hazard_context *context, struct scenario_sweep *sweep)
+{
+    struct scenario_replications *runs = &sweep->replications;
+
+    if (!runs->is_default || !hazard_can_duplicate(&context->job)) {
+        return;
+    }
+    runs->is_raced = can_race(sweep);
+    runs->at_most = runs->batch = ADVISE_MANY_RUNS;
+    runs->at_least = runs->is_raced ? runs->at_least : ADVISE_MANY_RUNS;
+    runs->tuning = runs->tuning > 0 ? ADVISE_MANY_RUNS : 0;
 }
 
 static void draft_sweep(struct proposal *proposal, const char *path, bool is_shown,
@@ -342,7 +374,9 @@ static void draft_sweep(struct proposal *proposal, const char *path, bool is_sho
     scenario_draft_text(root, "version", "1");
     scenario_draft_text(root, "name", "%s", tuning_sweep_name(job));
     scenario_draft_text(root, "about", "Which settings balance lost work and I/O after %s?%s%s",
-                        scenario_failure_info(job->input.failure.type)->phrase,
+                        job->input.failure.is_all
+                            ? "each type of failure"
+                            : scenario_failure_info(job->input.failure.type)->phrase,
                         proposal->ruled_out[0] != '\0' ? " " : "", proposal->ruled_out);
     draft_job(job, path, root);
     scenario_draft_text(root, "tune", "true");
@@ -354,7 +388,10 @@ static void draft_sweep(struct proposal *proposal, const char *path, bool is_sho
         scenario_draft_text(root, "fixes", "advised");
     }
     scenario_draft_list(root, "axes")->first = axes.first;
-    scenario_draft_text(root, "replications", "%" PRIu32, count_replications(job));
+    // Only the default number of runs is raced.
+    if (job->input.has_given_seeds) {
+        scenario_draft_text(root, "replications", "%" PRIu32, count_given_runs(job));
+    }
     scenario_draft_text(root, "random-numbers", "stratified");
     scenario_draft_text(root, "seed", "%" PRIu64, job->scenario.config.seed);
     if (is_shown && job->input.n_vary == 0) {
@@ -437,6 +474,7 @@ int tuning_load_sweep(struct proposal *proposal, const char *path,
     }
     const int status = scenario_or_exit(scenario_sweep_import(sweep, &source));
 
+    tuning_adapt_runs(&proposal->job->context, sweep);
     memcpy(sweep->today, proposal->job->input.overrides->today, sizeof(sweep->today));
     sweep->accepts_duplicates = proposal->job->input.accepts_duplicates ||
                                 scenario_accepts_duplicates(&proposal->job->scenario);

@@ -14,6 +14,9 @@ const char *tuning_sweep_name(const struct advise_job *job);
 // Reads and checks the axes of --vary, which the fixes depend on. Returns as scenario_sweep_load
 // does, and `varied` gets only axes and messages.
 int tuning_read_varied(struct advise_job *job, struct scenario_sweep *varied);
+// Wrong output is rare, so this raises the default number of runs for a job with a sink. If the
+// sweep chooses among values, only those that could win get that many.
+void tuning_adapt_runs(const struct hazard_context *context, struct scenario_sweep *sweep);
 // Fills an empty draft with the proposed fixes, as the plan of struct scenario_sweep_source. It has
 // the options that move with the axes of `varied`, which may be NULL.
 void tuning_draft_plan(struct proposal *proposal, const struct scenario_sweep *varied,

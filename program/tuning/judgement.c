@@ -8,6 +8,7 @@
 #include "database/parts.h"
 #include "experiment/run/assumptions.h"
 #include "fixes/own_faults.h"
+#include "hazards/check.h"
 #include "tuning/choice/result.h"
 #include "tuning/job.h"
 #include "tuning/stored/findings.h"
@@ -16,13 +17,39 @@
 
 // --- a written `expect` --------------------------------------------------------------------------
 
-// A file without advised fixes runs as it is written, so its `expect` is for the sweep's failure.
+static bool compares_files(const struct scenario_sweep *sweep)
+{
+    for (const struct scenario_axis *a = sweep->axes; a < sweep->axes + sweep->n_axes; a++) {
+        if (!a->is_condition && strcmp(a->path, SCENARIO_SWEEP_CONFIG_AXIS) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Whether a value on the axis of failures has the scenario's own faults, and so tests `expect`.
+static bool runs_own_faults(const struct scenario_sweep *sweep)
+{
+    const char *own = scenario_failure_info(SCENARIO_FAILURE_SCENARIO)->word;
+
+    for (const struct scenario_axis *a = sweep->axes; a < sweep->axes + sweep->n_axes; a++) {
+        for (uint32_t v = 0; strcmp(a->path, SCENARIO_SWEEP_FAILURE_AXIS) == 0 && v < a->n_values;
+             v++) {
+            if (strcmp(a->values[v].text, own) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+// Any other file runs as it is written, so its `expect` is for the sweep's failure.
 static bool replaces_expected_faults(const struct scenario_sweep *sweep,
                                      const struct scenario_point *point,
                                      const struct scenario *scenario)
 {
-    return scenario->expects && sweep->is_advised && sweep->changes_faults &&
-           point->failure_set != NULL;
+    return scenario->expects && (sweep->is_advised || compares_files(sweep)) &&
+           sweep->changes_faults && point->failure_set != NULL;
 }
 
 static uint32_t count_runs(const struct advise_job *job)
@@ -69,7 +96,7 @@ uint64_t sweep_count_expect_runs(const struct sweep_judge *judge)
     struct scenario scenario = {0};
     uint64_t runs = 0;
 
-    if (judge->shards == 1 && sweep->n_points > 0 &&
+    if (judge->shards == 1 && sweep->n_points > 0 && !runs_own_faults(sweep) &&
         scenario_or_exit(scenario_point_load(sweep, sweep->points, sweep->seed, &scenario)) ==
             SCENARIO_OK &&
         replaces_expected_faults(sweep, sweep->points, &scenario)) {
@@ -85,6 +112,22 @@ uint64_t sweep_count_expect_runs(const struct sweep_judge *judge)
 
 // --- the judged points ---------------------------------------------------------------------------
 
+static void find_assumptions(const struct scenario *scenario, struct sweep_findings *findings)
+{
+    const struct hazard_context context = hazard_context_of_scenario(scenario);
+    const char *storage = hazard_assumed_storage(&context, scenario);
+
+    run_print_assumed_splits(scenario, &findings->assumed_splits);
+    util_text_add(&findings->assumed_storage, storage != NULL ? storage : "");
+    for (enum model_root_cause cause = 0; cause < MODEL_ROOT_COUNT; cause++) {
+        const struct hazard *rule = hazard_of_root(cause);
+
+        if (rule != NULL && hazard_is_suppressed(&context, rule)) {
+            findings->allowed_causes |= UINT64_C(1) << cause;
+        }
+    }
+}
+
 // A point whose files have changed since its runs gets no findings, and so stays unjudged.
 static int prepare_point(struct sweep_judge *judge, const struct scenario_point *point,
                          const struct grid *grid, bool is_judged)
@@ -98,12 +141,13 @@ static int prepare_point(struct sweep_judge *judge, const struct scenario_point 
 
     if (is_complete && is_judged && replaces_expected_faults(sweep, point, &scenario)) {
         findings.has_expect = true;
-        is_complete = judge->shards == 1 && !grid->is_interrupted && judge->status == ADVISE_OK &&
-                      test_expect(judge, point, &findings.expect);
+        is_complete = runs_own_faults(sweep) ||
+                      (judge->shards == 1 && !grid->is_interrupted && judge->status == ADVISE_OK &&
+                       test_expect(judge, point, &findings.expect));
     }
     if (is_complete) {
         run_findings_of(&scenario, &findings.of_files);
-        run_print_assumed_splits(&scenario, &findings.assumed_splits);
+        find_assumptions(&scenario, &findings);
         code = sweep_findings_store(&findings, grid, point->label);
     }
     sweep_findings_release(&findings);
@@ -157,7 +201,6 @@ int sweep_prepare_verdict(struct sweep_judge *judge, struct grid *grid,
     const struct scenario_sweep *sweep = judge->sweep;
     const char **labels = util_calloc((size_t)grid->n_points + 1, sizeof(*labels));
     const size_t n_labels = list_judged_labels(selection, labels);
-    const struct grid_point *written = selection_unfixed_point(selection);
     int code = database_execute(&grid->database, "SAVEPOINT findings");
 
     for (uint32_t p = judge->shard - 1; code == SQLITE_OK && p < sweep->n_points;
@@ -165,7 +208,10 @@ int sweep_prepare_verdict(struct sweep_judge *judge, struct grid *grid,
         const struct scenario_point *point = &sweep->points[p];
         const bool is_judged = judge->shards > 1 || has_label(labels, n_labels, point->label);
 
-        if (is_judged || (written != NULL && strcmp(written->stored_label, point->label) == 0)) {
+        // The screen and the verdict also read the findings of the job without and with the fixes.
+        if (is_judged ||
+            (sweep->n_fixes > 0 && (p == sweep->conditions[point->condition].current_point ||
+                                    p == sweep->conditions[point->condition].fixed_point))) {
             code = prepare_point(judge, point, grid, is_judged);
         }
     }

@@ -28,7 +28,23 @@ struct role {
     struct ranking_row row;
     bool is_recommended;
     enum ranking_status status;
+    enum claim_state change; // overall, against the point with the current values
 };
+
+static double scaled_mean(const struct grid_point *point, enum grid_metric metric)
+{
+    return point->has_fewer_runs && point->n_runs > 0 ? point->all[metric].mean : STATS_UNKNOWN;
+}
+
+static enum claim_state rate_change(const struct ranking *t, const struct grid *grid,
+                                    uint32_t index)
+{
+    if (grid->fixed == GRID_NONE) {
+        return CLAIM_UNKNOWN;
+    }
+    return ranking_rate(t, &grid->points[grid->fixed], &grid->points[index], RATING_WITHOUT_IO)
+        .overall;
+}
 
 // `grid` is the one in which the point is compared. SQLite stores NAN as NULL.
 static void store_row(struct database_statement *s, const struct grid *grid, uint32_t index,
@@ -51,6 +67,9 @@ static void store_row(struct database_statement *s, const struct grid *grid, uin
     DATABASE_BIND(s, lost.change.value, interval->low,
                   isfinite(interval->high) ? interval->high : STATS_UNKNOWN,
                   claim_state_name(lost.state));
+    DATABASE_BIND(s, scaled_mean(point, GRID_LOST_WORK), scaled_mean(point, GRID_DELAY),
+                  scaled_mean(point, GRID_BYTES), scaled_mean(point, GRID_REQUESTS),
+                  claim_state_name(role.change));
     DATABASE_EXECUTE(s, ranking_verdict_name(role.row, role.is_recommended),
                      role.row.rule != NULL ? role.row.rule->name : "", util_text_string(&reason),
                      point->n_runs, point->front[GRID_BYTES] && !grid->is_sensitivity,
@@ -102,8 +121,10 @@ static int store_rows(const struct grid *grid, const struct selection *selection
         &sql,
         "INSERT OR %s INTO point_role(point_id, failure, is_current, is_recommended,"
         " lost_change_percent, lost_change_low_percent, lost_change_high_percent,"
-        " lost_change_state, verdict, rule, reason, judged_runs, is_on_front, status, is_common,"
-        " is_stopped) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, ''), ?, ?, ?, ?, 0, 0)",
+        " lost_change_state, scaled_lost_work_ns, scaled_delay_ns, scaled_bytes, scaled_requests,"
+        " change_state, verdict, rule, reason, judged_runs, is_on_front, status, is_common,"
+        " is_stopped) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, ''), ?, ?, ?, ?,"
+        " 0, 0)",
         grid->has_earlier_rule ? "IGNORE" : "REPLACE");
     struct database_statement s = DATABASE_PREPARE(grid->queries, util_text_string(&sql));
     util_text_release(&sql);
@@ -112,10 +133,12 @@ static int store_rows(const struct grid *grid, const struct selection *selection
 
         if (selection != NULL && grid == selection->grid) {
             const struct grid *part = selection_compared_in(selection, point->condition);
+            const struct ranking *t = &selection->rankings[point->condition];
+            const uint32_t index = grid_point_index(part, point->id);
 
-            store_row(&s, part, grid_point_index(part, point->id),
+            store_row(&s, part, index,
                       (struct role){selection_row(selection, i), selection_recommends(selection, i),
-                                    selection->rankings[point->condition].status});
+                                    t->status, rate_change(t, part, index)});
         } else {
             store_row(&s, grid, i, dependent_role(selection, grid, i));
         }

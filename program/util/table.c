@@ -76,6 +76,10 @@ static size_t print_row(const struct util_table *table, size_t offset, size_t sp
         spaces += COLUMN_GAP + (right ? 0 : padding);
         offset += strlen(cell) + 1;
     }
+    // A cell can end in spaces to line up with others that end in a mark.
+    while (out->size > 0 && out->data[out->size - 1] == ' ') {
+        out->size--;
+    }
     util_text_char(out, '\n');
     return offset;
 }

@@ -36,7 +36,7 @@ class Answers(Workspace):
     def test_lost_work_decides_at_the_same_io(self):
         self.describe(SHORT, 'cluster: {workers: 1}')
         screen = self.recoup('sweep', 'job.yaml', '--vary', 'min-pause=0s,1s,5s,10s', '--runs', 10)
-        self.assertRegex(screen, r'\. The best configuration has min-pause 1 s\. ')
+        self.assertRegex(screen, r'^The best configuration has min-pause 1 s\. ')
         self.assertIn('0 s avoid', screen)
 
     def test_runs_that_were_cut_off_are_marked(self):

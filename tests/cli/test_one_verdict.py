@@ -157,6 +157,9 @@ class OneVerdict(Workspace):
         (definition,), = self.sql('job.db', 'SELECT definition FROM sweep')
         fixes = [f'--set={each}' for each in json.loads(definition)['origin']['fixes']]
         own = self.run_many(*fixes)['verdict']
+        # The job does not have the fixes, so what only they cause is a warning.
+        if own == 'fail' and self.run_many()['verdict'] != 'fail':
+            own = 'cannot-tell' if self.run_many(*fixes)['doubts'] else 'pass'
         if failure:
             self.assertEqual(verdict, own)
             (self.folder / 'job.db').unlink()

@@ -157,9 +157,8 @@ class Routes(Workspace):
             'job.db', 'SELECT label, verdict, reason FROM v_setting JOIN point ON id = point_id')))
         self.recoup('merge', 'merged.db', 'job.db')
         self.assertEqual(self.decision('merged.db'), expected)
-        is_recommended = any(verdict == 'recommended' for _, verdict, _ in rows)
-        self.assertEqual(bool(re.search(f'{pause} (current, |unchanged, )?recommended', screen)),
-                         is_recommended, screen)
+        has_best = any(verdict in ('recommended', 'best') for _, verdict, _ in rows)
+        self.assertEqual(bool(re.search(f'{pause} (current, )?best', screen)), has_best, screen)
         self.write('sweep.yaml', self.output('sweep', *job, '--print-sweep'))
         self.recoup('sweep', 'sweep.yaml', '--db', 'file.db', codes=ANY)
         self.assertEqual(self.decision('file.db'), expected)

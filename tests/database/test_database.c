@@ -95,7 +95,7 @@ static void the_tables_are_those_of_the_contract(void **state)
                   "SELECT group_concat(name, ' ') FROM (SELECT name FROM sqlite_master"
                   " WHERE type = 'view' ORDER BY name)",
                   "v_advice v_advice_failure v_advice_run v_fault v_point v_run v_setting "
-                  "v_summary v_summary_failover");
+                  "v_summary v_summary_failover v_table");
     assert_answer(path,
                   "SELECT count(*) FROM sqlite_master WHERE type = 'table' AND"
                   " sql NOT LIKE '%STRICT%'",

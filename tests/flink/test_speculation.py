@@ -176,8 +176,8 @@ class Sweep(Speculation):
         self.given([EVEN, second], [SLOW], RECOVERY | RESTARTS | {ENABLED: 'false'}, estimates={})
         words = 'job.yaml', f'--vary={ENABLED}=false,true', '--failure=scenario', '--db=job.db'
         screen = self.screen('sweep', *words)
-        self.assertIn('false current', screen.replace('unchanged', 'current'))
-        self.assertIn('true recommended', screen)
+        self.assertIn('false current', screen)
+        self.assertIn('true best', screen)
         self.user.run('report', 'job.db', '-o', 'job.html')
         page = self.user.read('job.html')
         self.assertIn('>Duration<', page)

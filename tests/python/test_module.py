@@ -70,6 +70,14 @@ class Module(unittest.TestCase):
         for key, mean in expected.items():
             self.assertAlmostEqual(found[key] / mean, 1)
 
+    def test_a_comparison_of_files(self):
+        database, _ = recoup.sweep('job.yaml', failure='all', runs=2,
+                                   vary={'config-file': [pathlib.Path('hdfs.yaml')]})
+        with contextlib.closing(sqlite3.connect(database)) as connection:
+            self.assertEqual(rows('SELECT count(DISTINCT config_file) AS files,'
+                                  ' count(DISTINCT condition_label) AS types FROM v_table',
+                                  connection), [{'files': 2, 'types': 8}])
+
     def test_advise(self):
         self.assertEqual(
             recoup.advise(pathlib.Path('job.yaml'), config=pathlib.Path('hdfs.yaml'), runs=2, j=1,

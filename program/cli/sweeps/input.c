@@ -50,11 +50,9 @@ static int add_advised_fixes(struct cli_sweeper *sweeper, struct scenario_sweep_
     return code;
 }
 
-// The first point stands for the job. Wrong output is rare, so a sink gets as many runs as in the
-// sweep of a job.
+// The first point stands for the job.
 static void adapt_to_job(const struct cli_arguments *arguments, struct scenario_sweep *sweep)
 {
-    struct scenario_replications *runs = &sweep->replications;
     struct scenario scenario = {0};
 
     sweep->accepts_duplicates = cli_arguments_value(arguments, "accept") != NULL;
@@ -65,10 +63,7 @@ static void adapt_to_job(const struct cli_arguments *arguments, struct scenario_
         (void)cli_today(scenario.today); // a comment can have expired
         sweep->accepts_duplicates &= config_find_limit(scenario.flink, scenario.today) == NULL;
         sweep->accepts_duplicates |= scenario_accepts_duplicates(&scenario);
-        if (runs->is_default && hazard_can_duplicate(&context.job)) {
-            runs->at_least = runs->at_most = runs->batch = ADVISE_MANY_RUNS;
-            runs->tuning = runs->tuning > 0 ? ADVISE_MANY_RUNS : 0;
-        }
+        tuning_adapt_runs(&context, sweep);
     }
     scenario_release(&scenario);
 }
@@ -236,6 +231,12 @@ static int collect_axes(const struct cli_arguments *arguments, bool is_printed,
 // `given` is the failure of --failure, or NULL.
 static int check_failure(const struct advise_job *job, const struct scenario_failure *given)
 {
+    if (given != NULL && given->is_all &&
+        (job->varies_failure || given->type != job->input.failure.type ||
+         advise_job_varies(job, SCENARIO_SWEEP_FAILURE_AXIS))) {
+        cli_complain("--failure all sets the failures that --vary changes; remove one of the two");
+        return CLI_USAGE;
+    }
     if (given != NULL && given->type != job->input.failure.type) {
         cli_complain("warning: --failure is not used, because --vary faults lists all faults");
     }

@@ -8,6 +8,7 @@
 #include "tuning/default_sweep.h"
 #include "util/secrets.h"
 #include "util/shell.h"
+#include "util/shown.h"
 
 // --- loading -------------------------------------------------------------------------------------
 
@@ -22,6 +23,9 @@ static const char *find_new_database(void *context)
 {
     const struct cli_sweeper *c = context;
 
+    if (c->only_continues && database_holds_other_sweep(c->options.database, NULL, NULL)) {
+        return NULL;
+    }
     return database_cell_store_fits(c->options.database, cli_sweeper_name(c)) ? c->options.database
                                                                               : NULL;
 }
@@ -76,10 +80,33 @@ static int load_where(struct cli_sweeper *c)
     return error == SCENARIO_OK ? check_selection(c) : CLI_USAGE;
 }
 
+static int check_stored_sweep(const struct cli_sweeper *c)
+{
+    const char *path = c->options.database;
+    struct util_text arguments = {0};
+    struct util_text command = {0};
+
+    if (!c->only_continues || path == NULL ||
+        !database_holds_other_sweep(path, &c->sweep, &arguments)) {
+        return CLI_DONE;
+    }
+    util_text_add(&command, arguments.size > 0 ? "recoup advise " : "recoup recommend ");
+    util_shown(&command, util_text_string(&arguments));
+    util_text_add(&command, arguments.size > 0 ? " --db " : "");
+    util_shell_file(&command, path);
+    cli_complain("%s holds another sweep than these arguments describe; use another --db, or "
+                 "continue from that sweep: %s",
+                 path, util_text_string(&command));
+    util_text_release(&arguments);
+    util_text_release(&command);
+    return CLI_USAGE;
+}
+
 int cli_sweeper_load(struct cli_sweeper *c)
 {
-    const int code = cli_sweeper_read(c);
+    int code = cli_sweeper_read(c);
 
+    code = code == CLI_DONE ? check_stored_sweep(c) : code;
     database_cell_store_save(&c->cells);
     // Files can change while the sweep runs, so they are identified now.
     if (code == CLI_DONE && c->is_shown) {
@@ -149,7 +176,8 @@ int cli_sweeper_check_runs(struct cli_sweeper *c)
         return code;
     }
     cli_complain("interrupted after %" PRIu64 " runs, with %s%" PRIu64 " left%s", outcome->ran,
-                 c->sweep.replications.is_stepwise ? "at least " : "",
+                 c->sweep.replications.is_stepwise || c->sweep.replications.is_raced ? "at least "
+                                                                                     : "",
                  outcome->states[DATABASE_PLAN_PLANNED],
                  c->options.database != NULL ? "; run the same command again to resume" : "");
     return cli_signals_exit(&c->advisor->shared.signals) == CLI_TERMINATED

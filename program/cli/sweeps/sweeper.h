@@ -28,6 +28,7 @@ struct cli_sweeper { // must not be moved
     struct advise_input input; // of the command line
     struct proposal *proposal; // with a zeroed job, which a plain sweep file leaves so
     bool is_shown;             // as for tuning_load_sweep
+    bool only_continues;       // a database with a sweep gets no other one, and no other values
 
     struct sweep_options options; // without a database, the sweep runs in memory
     struct database_cell_store cells;

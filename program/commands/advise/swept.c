@@ -183,6 +183,7 @@ int cli_advise_sweep(struct cli_advisor *advisor, const struct advise_input *inp
         .advisor = advisor,
         .input = *input,
         .proposal = &advice->proposal,
+        .only_continues = true,
         .is_shown = cli_arguments_value(advisor->shared.arguments, "db") != NULL};
     int code = cli_sweeper_init(sweeper);
 

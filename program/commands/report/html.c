@@ -205,7 +205,10 @@ static void screen(struct html *page)
     add(page, "<section id=\"answer\" aria-label=\"Answer\">\n");
     overview_blocks(overview, 0, overview->n_leading, false, DOCUMENT_HTML, page->text);
     util_text_format(page->text, "</section>\n<section id=\"runs\">\n<h2>%s%s</h2>\n",
-                     page->grid->n_points > 1 ? "Compared settings" : "Runs", remark_on_rows(page));
+                     overview->selection.comparison.grid != NULL ? "Compared files"
+                     : page->grid->n_points > 1                  ? "Compared settings"
+                                                                 : "Runs",
+                     remark_on_rows(page));
     if (!figure(page, &(struct request){.figure = OVERVIEW_SETTINGS}, "") &&
         page->grid->n_points > 1 && overview->focus.has_alternatives) {
         ranking_chart(page);

@@ -79,7 +79,8 @@ bool overview_draw(const struct overview *overview, const struct overview_choice
     switch (choice->figure) {
     case OVERVIEW_SETTINGS:
         *why = "it needs two points that differ in only one setting; try --figure pareto";
-        return figure_settings(drawing, &overview->chart);
+        return overview_draw_comparison(overview, drawing) ||
+               figure_settings(drawing, &overview->chart);
     case OVERVIEW_PARETO:
         *why = "no run has the values that it needs";
         return figure_ranking(drawing, focus);

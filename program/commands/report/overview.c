@@ -31,7 +31,7 @@ static void add_mark(const struct grid_condition *condition, uint32_t point, con
     if (point != GRID_NONE && condition->grid->points[point].n_runs > 0) {
         focus->marks[focus->n_marks].label = label;
         focus->marks[focus->n_marks].names_fixes =
-            point == condition->grid->fixed && strcmp(label, "With the fixes") == 0;
+            strcmp(label, "With the fixes") == 0 || strcmp(label, "As written") == 0;
         focus->marks[focus->n_marks++].point = condition->points[point];
     }
 }
@@ -42,7 +42,8 @@ static void add_marks(const struct grid_condition *condition, const struct ranki
     const struct grid *grid = condition->grid;
 
     focus->recommends = t->recommended == t->center;
-    add_mark(condition, grid->current, "Current", focus);
+    add_mark(condition, grid->current, grid->current != grid->fixed ? "As written" : "Current",
+             focus);
     if (grid->fixed != grid->current && grid->fixed != t->recommended) {
         add_mark(condition, grid->fixed, "With the fixes", focus);
     }

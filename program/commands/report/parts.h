@@ -18,5 +18,8 @@ void overview_blocks(const struct overview *overview, uint32_t first, uint32_t e
 // Appends the command that repeats the first run of the shown point, if that is known.
 void overview_reproduce(const struct overview *overview, enum document_markup markup,
                         struct util_text *text);
+// Draws the chart of a comparison of files. Returns false for any other sweep, and for too many
+// bars.
+bool overview_draw_comparison(const struct overview *overview, struct drawing *drawing);
 
 #endif

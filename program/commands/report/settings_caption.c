@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "commands/report/settings_builder.h"
+#include "tuning/text/text.h"
 
 // --- objections ----------------------------------------------------------------------------------
 
@@ -13,7 +14,7 @@ void settings_describe_objection(const struct selection *selection, uint32_t poi
 {
     const struct ranking_row row = selection_row(selection, point);
 
-    if (choice_rules_out(row.step)) {
+    if (ranking_says_avoid(row)) {
         util_text_add(text, row.rule != NULL ? row.rule->title : choice_step_reason(row.step));
     }
 }
@@ -54,6 +55,7 @@ static void describe_runs(const struct settings_builder *b, struct util_text *te
         util_text_add(text, has_one_type ? scenario_failure_info(setup->failure)->phrase
                                          : "the simulated faults");
     }
+    util_text_add(text, grid->first != NULL && most > fewest ? ", scaled to the same seeds" : "");
     util_text_add(text, has_others ? ", or with the failure that a column names" : "");
     util_text_add(text, grid->has_usual_io ? ". I/O is that of a run without a failure." : ".");
     if (setup->moment[0] != '\0') {

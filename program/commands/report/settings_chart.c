@@ -151,17 +151,11 @@ static void add_marks(struct settings_builder *b, const struct source *source,
                         labels[i] != NULL && strcmp(labels[i], labels[0]) == 0;
         shares_current = shares_current && lines[i].current == lines->current;
     }
-    const bool keeps = shares_choice && shares_current && lines->current == lines->recommended &&
-                       strcmp(labels[0], "recommended") == 0;
     for (uint32_t i = 0; i < (shares_choice ? 1 : column->n_lines); i++) {
-        add_mark(b, column, lines[i].recommended, shares_choice ? NULL : lines[i].name,
-                 keeps ? "keep" : labels[i]);
+        add_mark(b, column, lines[i].recommended, shares_choice ? NULL : lines[i].name, labels[i]);
     }
-    // "Current" is the job as written, which has its own bar if the points have fixes.
-    const struct grid *shown = b->selection->rankings[b->selection->shown].grid;
-    const char *word = shown->fixed != shown->current ? "unchanged" : "current";
-    for (uint32_t i = 0; !keeps && i < (shares_current ? 1 : column->n_lines); i++) {
-        add_mark(b, column, lines[i].current, shares_current ? NULL : lines[i].name, word);
+    for (uint32_t i = 0; i < (shares_current ? 1 : column->n_lines); i++) {
+        add_mark(b, column, lines[i].current, shares_current ? NULL : lines[i].name, "current");
     }
 }
 
@@ -241,8 +235,7 @@ static void add_condition(struct settings_builder *b, struct source *source, uin
     source->current[line] = current != GRID_NONE && (b->selection->has_choice || condition->is_own)
                                 ? grid->points[condition->points[current]].values[axis]
                                 : GRID_NONE;
-    source->labels[line] =
-        ranking->best != GRID_NONE ? ranking_label(ranking, ranking->best) : NULL;
+    source->labels[line] = ranking->best != GRID_NONE ? "best" : NULL;
     source->recommended[line] = source->labels[line] != NULL && grid->axes[axis].unused == NULL
                                     ? settings_center(b->selection, index)->values[axis]
                                     : GRID_NONE;

@@ -17,7 +17,8 @@ static void add_bars(struct settings_chart *chart, const struct selection *selec
         grid->points[grid->current].n_runs == 0 || grid->points[grid->fixed].n_runs == 0) {
         return;
     }
-    chart->bars[chart->n_bars++] = (struct settings_bar){"Current", &grid->points[grid->current]};
+    chart->bars[chart->n_bars++] =
+        (struct settings_bar){"As written", &grid->points[grid->current]};
     chart->bars[chart->n_bars++] =
         (struct settings_bar){"With the fixes", &grid->points[grid->fixed]};
     if (tuned != GRID_NONE && tuned != grid->fixed && tuned != grid->current) {
@@ -43,7 +44,6 @@ void settings_state_result(struct settings_builder *builder)
     selection_describe_answer(selection, &text);
     builder->chart->title = settings_keep(builder, &text);
     if (selection_departs_from_rows(selection)) {
-        selection_describe_advised_effect(selection, &text);
         util_text_add(&text, "No configuration below has the advised options.");
     } else {
         add_bars(builder->chart, selection);

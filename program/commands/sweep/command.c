@@ -26,11 +26,12 @@ static const struct cli_option sweep_options[] = {
     CLI_VARY_OPTION,
     {"set", "PATH=VALUE", CLI_TEXT, true, "override a value: cluster.workers=50, min-pause=10s"},
     CLI_FIXES_OPTION,
-    CLI_FAILURE_OPTION,
+    {"failure", "TYPE", CLI_SUGGESTED(SCENARIO_FAILURE_CHOICES "|" SCENARIO_FAILURE_ALL), false,
+     "crash, node-loss, taskmanager-loss, pause, scenario, ..., or all"},
     CLI_LONGEST_PAUSE_OPTION,
     CLI_ACCEPT_OPTION,
     {"runs", "N", CLI_NUMBER(1, EXPERIMENT_RUNS_MAX), false,
-     "runs per configuration (40; for a job with a sink, 200)"},
+     "runs per configuration (40; with a sink, 200 for close values)"},
     {"seed", "N", CLI_SEED, false, "random seed, 0 to 2^63 - 1"},
     {"print-sweep", NULL, CLI_FLAG, false, "print the equivalent sweep file; run nothing"},
     {"db", "FILE", CLI_TEXT, false, "SQLite file for the results (the input's name with .db)"},
@@ -379,8 +380,12 @@ const struct cli_command cli_sweep = {
         "interval, buffer size and timeouts. It prints the effect of each and the best values, and "
         "the `recoup advise` command that turns them into options to paste. A job with the profile "
         "hardened keeps it, and has no such command.\n\n"
+        "--failure all runs every failure type and the scenario's own faults. --vary "
+        "config-file=A,B compares your own configurations with the job as written, and adds no "
+        "fixes.\n\n"
         "The exit code is 1 if the best configuration fails or has wrong output under the sweep's "
-        "failure, misses a written `expect`, or has a lint error that damages the output. It is 4 "
+        "failure, misses a written `expect`, or has a lint error that damages the output. What "
+        "only the fixes cause, and failures that the job accepts, do not count. It is 4 "
         "if the runs cannot tell. `recoup check` tests the other failure types.\n\n"
         "SWEEP is a sweep file; `recoup list sweep` describes its keys. --config, --overlay, "
         "--set, --fixes, --runs, --seed, --failure and --longest-pause override its keys. --vary "
@@ -395,6 +400,8 @@ const struct cli_command cli_sweep = {
     .words_max = 1,
     .missing = "",
     .examples = "recoup sweep nightly-etl.json --config hdfs.yaml  # balance lost work and I/O\n"
+                "recoup sweep my-job.yaml --vary config-file=hdfs.yaml --failure all  # compare "
+                "(exit code 1)\n"
                 "recoup sweep sweeps/flush-interval --dry-run  # estimate a bundled sweep\n"
                 "recoup sweep sweeps/flush-interval --db flush.db  # run it\n",
     .takes_shipped = true,

@@ -58,8 +58,7 @@ bool grid_clearly_less(const struct grid *grid, uint32_t a, uint32_t b, enum gri
            stats_is_clear(d.mean, (struct stats_interval){d.low_95, d.high_95}, other->mean);
 }
 
-// The number of replications that a point has ended, with or without a result.
-static uint32_t count_ended(const struct grid_point *point)
+uint32_t grid_count_ended(const struct grid_point *point)
 {
     return point->n_runs + point->n_broken[GRID_CRASHED] + point->n_broken[GRID_CUT];
 }
@@ -69,7 +68,7 @@ bool grid_has_gaps(const struct grid *grid)
     for (uint32_t i = 0; grid->lacks_runs && i < grid->n_points; i++) {
         const struct grid_point *point = &grid->points[i];
         for (uint32_t k = 0; k < point->n_runs; k++) {
-            if (point->runs[k].replication >= count_ended(point)) {
+            if (point->runs[k].replication >= grid_count_ended(point)) {
                 return true;
             }
         }

@@ -116,6 +116,8 @@ uint32_t grid_point_index(const struct grid *grid, int64_t id)
 // --- which sweep ---------------------------------------------------------------------------------
 
 #define ORIGIN_SQL(member) "json_extract(" DATABASE_SWEEP_DEFINITION_SQL ", '$.origin." member "')"
+#define REPLICATIONS_SQL(member)                                                                   \
+    "json_extract(" DATABASE_SWEEP_DEFINITION_SQL ", '$.replications." member "')"
 
 static void take_sweep(struct grid *grid, int64_t id)
 {
@@ -133,7 +135,9 @@ static void take_sweep(struct grid *grid, int64_t id)
         " " ORIGIN_SQL("advised") ", " ORIGIN_SQL("replaced_faults") ", arguments,"
         " " ORIGIN_SQL("fixed_rules") ","
         " (SELECT min(profile = 'hardened') FROM point WHERE sweep_id = sweep.id),"
-        " " ORIGIN_SQL("accepted_causes")
+        " " ORIGIN_SQL("accepted_causes") ","
+        " iif(" REPLICATIONS_SQL("at_most") " IS NULL, " REPLICATIONS_SQL("at_least") ", 0),"
+        " " REPLICATIONS_SQL("raced_to")
         " FROM sweep WHERE id = ?", id);
     // clang-format on
     if (database_statement_row(&s)) {
@@ -149,6 +153,8 @@ static void take_sweep(struct grid *grid, int64_t id)
         grid->source_digest = grid_column(grid, &s, 7);
         grid->is_stratified = sqlite3_column_int(s.statement, 8) != 0;
         grid->tuning = (uint32_t)sqlite3_column_int64(s.statement, 9);
+        grid->least_runs = (uint32_t)sqlite3_column_int64(s.statement, 22);
+        grid->raced_runs = (uint32_t)sqlite3_column_int64(s.statement, 23);
         grid->is_stepwise = sqlite3_column_int(s.statement, 10) != 0;
         grid->is_sensitivity = sqlite3_column_int(s.statement, 11) != 0;
         grid->current_value = grid_column(grid, &s, 12);
@@ -197,6 +203,7 @@ static void load(struct grid *grid)
     grid_load(grid);
     if (grid->queries->code == SQLITE_OK) {
         grid_split(grid);
+        grid_scale_short_points(grid);
     }
 }
 

@@ -77,6 +77,7 @@ struct grid_verdict {          // what an earlier rule has stored about a point
     const char *name;          // NULL if it has stored none
     const char *rule, *reason; // may be ""
     bool is_recommended;
+    bool is_common;              // it has the one setting for all conditions
     bool has_front, is_on_front; // whether it has stored the latter
 };
 
@@ -101,6 +102,8 @@ struct grid_point {
     uint32_t n_members;
     double faultless_bytes, faultless_requests; // means; NAN if they were not measured
     uint32_t n_runs;
+    // It has fewer runs than others of a race. Its means are scaled to those of a similar point.
+    bool has_fewer_runs;
     uint32_t n_failover;      // runs with a failover
     uint32_t n_findings;      // runs with findings
     uint32_t n_bugs;          // runs with findings that no policy explains
@@ -222,6 +225,13 @@ struct grid {
     bool adds_current;
     uint64_t accepted_causes; // by the job's files; `accepts_duplicates` decides on SINK-TWICE
     uint32_t tuning;  // as in struct scenario_replications
+    // The runs of every point, and those of the points that could win a race. The latter is 0
+    // unless the sweep is raced.
+    uint32_t least_runs, raced_runs;
+    // If the points of a tuning sweep can differ in their runs: the same points with only their
+    // first `least_runs`. Otherwise NULL.
+    struct grid *first;
+    bool has_first_runs_only; // as in such a grid
     uint32_t current; // the point with the scenario's own values; or GRID_NONE
     uint32_t fixed;   // the same with the sweep's fixes; `current` if it has none
     // Of a sensitivity sweep: the stored texts of the values on its first axis that the scenario
@@ -300,6 +310,11 @@ int grid_read_setup(const struct grid *grid, const struct grid_point *point,
 // their conditions. `where` must be zeroed, receives the errors of `text`, and is to be released.
 // Any other error is in `grid->database.message`.
 enum grid_status grid_where(struct grid *grid, const char *text, struct scenario_where *where);
+// Replaces the points by those of `first`, if there is such a grid, so that all have the same
+// seeds.
+void grid_keep_first_runs(struct grid *grid);
+// The number of replications that a point has ended, with or without a result.
+uint32_t grid_count_ended(const struct grid_point *point);
 // Makes a grid whose points are the means over all values of some conditions. `is_pooled` marks
 // their axes. A setting that lacks runs under one of those values is left out, so the result may
 // have no points. It borrows from `source`, and is to be released.

@@ -45,7 +45,8 @@ static void load_with(struct grid *grid, uint32_t axis)
 static void load_earlier_verdicts(struct grid *grid)
 {
     struct database_statement s =
-        grid_statement(grid, "SELECT point_id, verdict, rule, reason, is_recommended, is_on_front"
+        grid_statement(grid, "SELECT point_id, verdict, rule, reason, is_recommended, is_on_front,"
+                             " is_common"
                              " FROM point_role JOIN point ON point.id = point_id WHERE %s");
 
     for (struct grid_point *point; (point = grid_next_point(grid, &s)) != NULL;) {
@@ -56,6 +57,7 @@ static void load_earlier_verdicts(struct grid *grid)
                                   .rule = grid_column(grid, &s, 2),
                                   .reason = grid_column(grid, &s, 3),
                                   .is_recommended = sqlite3_column_int(s.statement, 4) != 0,
+                                  .is_common = sqlite3_column_int(s.statement, 6) != 0,
                                   .has_front = sqlite3_column_type(s.statement, 5) != SQLITE_NULL,
                                   .is_on_front = sqlite3_column_int(s.statement, 5) != 0};
     }

@@ -34,6 +34,12 @@ void grid_load_bounds(struct grid *grid);  // after the plan and the origins
 void grid_digest(struct grid *grid);
 // Finds the conditions and the current points, and digests them all.
 void grid_split(struct grid *grid);
+// Sets the outcomes and the costs of a point from its runs.
+void grid_summarize_point(struct grid_point *point);
+// Sets `first`, once the grid has its conditions.
+void grid_find_first_runs(struct grid *grid);
+// Sets `has_fewer_runs`, and scales the means of such points. It must be called only once.
+void grid_scale_short_points(struct grid *grid);
 // Does what grid_where describes, for at least one selected point.
 void grid_select(struct grid *grid, const bool *is_selected);
 // Sets the `ids` of a grid from its points. Their memory is that of `owner`.

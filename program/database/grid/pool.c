@@ -340,6 +340,7 @@ void grid_pool(struct grid *pooled, const struct grid *source, const bool *is_po
     pooled->database =
         (struct database){.connection = source->database.connection, .path = source->database.path};
     pooled->source = source;
+    pooled->first = NULL;
     pooled->is_borrowed = pooled->is_selection = true;
     // Each condition took its own steps, so what they have in common is judged as a grid.
     pooled->is_stepwise = false;

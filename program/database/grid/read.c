@@ -311,9 +311,10 @@ int grid_read_metric(const struct grid *grid, const struct grid_point *point,
     }
     util_text_add(&sql, "SELECT ");
     add_metric_sql(grid, metric, &sql);
-    util_text_add(&sql, " FROM run WHERE point_id = ? ORDER BY seed, id");
+    util_text_add(&sql, " FROM run WHERE point_id = ? AND replication < ? ORDER BY seed, id");
     struct database_statement s =
-        DATABASE_PREPARE(grid->queries, util_text_string(&sql), point->id);
+        DATABASE_PREPARE(grid->queries, util_text_string(&sql), point->id,
+                         grid->has_first_runs_only ? (int64_t)grid->least_runs : INT64_MAX);
 
     util_text_release(&sql);
     for (uint32_t i = 0; i < point->n_runs && database_statement_row(&s); i++) {
@@ -338,7 +339,7 @@ int grid_read_scenario(const struct grid *grid, const struct grid_point *point,
     return database_statement_release(&s);
 }
 
-static void summarize_point(struct grid_point *point)
+void grid_summarize_point(struct grid_point *point)
 {
     point->outcomes = stats_summarize_outcomes(point->runs, point->n_runs);
     for (enum grid_metric m = 0; m < GRID_METRICS; m++) {
@@ -412,7 +413,7 @@ void grid_load(struct grid *grid)
     name_points(grid);
     load_runs(grid);
     for (uint32_t i = 0; i < grid->n_points; i++) {
-        summarize_point(&grid->points[i]);
+        grid_summarize_point(&grid->points[i]);
     }
     load_aggregates(grid);
     grid->lacks_runs = grid->is_sweep && lacks_runs(grid);

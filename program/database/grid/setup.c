@@ -106,16 +106,26 @@ static enum scenario_failure_type type_of_fault(const char *lines, const char *f
     return SCENARIO_FAILURE_COUNT;
 }
 
-// The type that the sweep selected, or SCENARIO if the point has the scenario's own faults.
-static enum scenario_failure_type selected_type(const struct grid *grid,
-                                                const struct grid_point *point, const char *lines,
-                                                const struct faults *faults)
+// The type on the point's axis of failures, or SCENARIO_FAILURE_COUNT.
+static enum scenario_failure_type listed_type(const struct grid *grid,
+                                              const struct grid_point *point)
 {
     for (uint32_t a = 0; a < grid->n_axes; a++) {
         if (strcmp(grid->axes[a].path, SCENARIO_SWEEP_FAILURE_AXIS) == 0 &&
             point->values[a] != GRID_NONE) {
             return scenario_failure_find(point->settings[a].text);
         }
+    }
+    return SCENARIO_FAILURE_COUNT;
+}
+
+// The type that the sweep selected, or SCENARIO if the point has the scenario's own faults.
+static enum scenario_failure_type selected_type(const struct grid *grid,
+                                                const struct grid_point *point, const char *lines,
+                                                const struct faults *faults)
+{
+    if (listed_type(grid, point) != SCENARIO_FAILURE_COUNT) {
+        return listed_type(grid, point);
     }
     // Without an axis, the type is stored as the first fault. It has a random time, and replaces
     // all other faults of the JobManager.
@@ -139,7 +149,9 @@ static void read_failure(const struct grid *grid, const struct grid_point *point
     setup->failure = selected_type(grid, point, lines, &faults);
     setup->adds_failure =
         setup->failure != SCENARIO_FAILURE_SCENARIO && setup->failure != SCENARIO_FAILURE_NONE;
-    if (setup->failure == SCENARIO_FAILURE_SCENARIO && !faults.has_repeated &&
+    // On an axis, the scenario's faults must not share their name with another value.
+    if (setup->failure == SCENARIO_FAILURE_SCENARIO &&
+        listed_type(grid, point) == SCENARIO_FAILURE_COUNT && !faults.has_repeated &&
         faults.n_of_master <= 1) {
         setup->failure = faults.n_of_master == 1 && grid->model >= UNORDERED_FAULTS_MODEL_MIN
                              ? type_of_fault(lines, faults.of_master)

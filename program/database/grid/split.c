@@ -168,6 +168,7 @@ static void make_part(struct grid *whole, struct grid_condition *condition)
     // It owns nothing, and is never released.
     memset(&part->arena, 0, sizeof(part->arena));
     part->conditions = NULL;
+    part->first = NULL;
     part->n_conditions = part->n_sensitivities = 0;
     grid_take_points(whole, whole, condition->points, condition->n_points, part);
     find_current(part, false);
@@ -185,6 +186,7 @@ void grid_split(struct grid *grid)
     for (uint32_t c = 0; grid->n_conditions > 1 && c < grid->n_conditions; c++) {
         make_part(grid, &grid->conditions[c]);
     }
+    grid_find_first_runs(grid);
 }
 
 void grid_set_interrupted(struct grid *grid, bool is_interrupted)

@@ -84,9 +84,7 @@ struct pool_events {
     void *context;
     bool (*drain)(void *context);                                 // end soon
     void (*tick)(void *context, uint64_t ended, uint64_t wanted); // several times a second
-    // A sweep calls these in place of `tick`: with its progress about every second, and with
-    // anything that must stay visible, such as a crash.
-    void (*progress)(void *context, const char *line, int64_t now_ns);
+    // For anything that must stay visible, such as a crash.
     void (*remark)(void *context, const char *line);
 };
 

@@ -35,8 +35,8 @@ static void finish(struct sweep_reader *reader, struct scenario *scenario)
     scenario_release(scenario);
 }
 
-static const struct scenario_node *value_node(struct sweep_reader *reader,
-                                              const struct sweep_axis *axis, const char *text)
+const struct scenario_node *sweep_value_node(struct sweep_reader *reader,
+                                             const struct sweep_axis *axis, const char *text)
 {
     struct scenario_node *node = scenario_node_new(&reader->loader, SCENARIO_NODE_SCALAR,
                                                    SCENARIO_OVERRIDE, axis->path_place);
@@ -139,18 +139,18 @@ static const struct scenario_node *current_value(struct sweep_reader *reader,
                                                  const struct sweep_axis *axis)
 {
     if (axis->failures && reader->failure.type != SCENARIO_FAILURE_COUNT) {
-        return value_node(reader, axis, scenario_failure_info(reader->failure.type)->word);
+        return sweep_value_node(reader, axis, scenario_failure_info(reader->failure.type)->word);
     }
     const char *stated = find_scalar(reader, scenario, axis->path);
     if (stated != NULL) {
-        return value_node(reader, axis, stated);
+        return sweep_value_node(reader, axis, stated);
     }
     const char *implied = implied_default(scenario, axis);
     if (implied == NULL) {
         return NULL;
     }
     const struct sweep_value *listed = find_equivalent(axis, implied);
-    return value_node(reader, axis, listed != NULL ? listed->node->text : implied);
+    return sweep_value_node(reader, axis, listed != NULL ? listed->node->text : implied);
 }
 
 static bool has_companions(struct sweep_reader *reader, const struct scenario *scenario,
@@ -244,6 +244,17 @@ static void spell_out_defaults(struct sweep_reader *reader, struct sweep_selecti
     finish(reader, &scenario);
 }
 
+// The job's own configuration need not be a file, so its value changes nothing.
+static uint32_t find_own_config(struct sweep_reader *reader, struct sweep_axis *axis)
+{
+    if (axis->values[axis->n_values - 1].changes != NULL) {
+        const struct scenario_node *node =
+            sweep_value_node(reader, axis, SCENARIO_SWEEP_OWN_CONFIG);
+        (void)sweep_value_add(reader, axis, node, SCENARIO_SWEEP_OWN_CONFIG);
+    }
+    return axis->n_values - 1;
+}
+
 // Loads the selected scenario for its key. With `adds_values`, it also adds that scenario's values:
 // to the setting axes if the selection is a condition, and otherwise to the condition axes.
 static void load_start(struct sweep_reader *reader, struct sweep_selection selection,
@@ -264,7 +275,7 @@ static void load_start(struct sweep_reader *reader, struct sweep_selection selec
     }
     for (uint32_t a = 0; is_valid && adds_values && a < reader->n_axes; a++) {
         const struct sweep_axis *axis = &reader->axes[a];
-        if (axis->is_condition != selection.only_conditions &&
+        if (axis->is_condition != selection.only_conditions && !axis->configs &&
             (axis->failures || sweep_axis_changes(axis) == 1) && !axis->sampled) {
             nodes[a] = current_value(reader, &scenario, axis);
         }
@@ -275,6 +286,9 @@ static void load_start(struct sweep_reader *reader, struct sweep_selection selec
         start->values[a] = SWEEP_NO_VALUE;
         if (is_needed && axis->with_needs_fixes) {
             start->values[a] = find_required_value(reader, &scenario, axis, selection.with_fixes);
+        } else if (is_needed && adds_values && selection.only_conditions && axis->configs &&
+                   axis->n_with == 0 && axis->n_listed > 0) {
+            start->values[a] = find_own_config(reader, &reader->axes[a]);
         } else if (is_needed && !adds_values) {
             start->values[a] = find_listed_value(reader, &scenario, axis, true);
         }
@@ -386,7 +400,9 @@ void sweep_add_current(struct sweep_reader *reader)
     add_listed_conditions(reader);
     load_starts(reader, true, true);
     for (uint32_t a = 0; a < reader->n_axes; a++) {
-        reader->axes[a].has_own_value = reader->axes[a].n_values > reader->axes[a].n_listed;
+        struct sweep_axis *axis = &reader->axes[a];
+        // A listed file can equal the job's own configuration, which only its point will show.
+        axis->has_own_value = axis->n_values > axis->n_listed && !axis->configs;
     }
     load_starts(reader, false, true);
 }
@@ -524,7 +540,7 @@ static bool is_listed(struct sweep_reader *reader, const struct sweep_axis *axis
     const char *value = strchr(set, '=') + 1;
     struct sweep_quantity quantity = sweep_quantity_parse(value);
     bool is_found = reader->sweep->own_condition != SCENARIO_SWEEP_NO_POINT && axis->is_condition;
-    for (uint32_t i = 0; !is_found && i < axis->n_values; i++) {
+    for (uint32_t i = 0; !is_found && i < axis->n_values && axis->values[i].sets != NULL; i++) {
         const struct sweep_value *listed = &axis->values[i];
         is_found = strcmp(strchr(listed->sets[0], '=') + 1, value) == 0 ||
                    (quantity.unit != SWEEP_UNIT_TEXT && quantity.unit == listed->quantity.unit &&

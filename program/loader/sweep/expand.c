@@ -61,7 +61,8 @@ static void list_changes(const struct sweep_reader *reader, struct sweep_selecti
     list->count = 0;
     list->has_config = false;
     for (uint32_t a = 0; a < reader->n_axes; a++) {
-        if (reader->axes[a].configs && sweep_selects(reader, selection, a)) {
+        if (reader->axes[a].configs && sweep_selects(reader, selection, a) &&
+            reader->axes[a].values[selection.values[a]].changes != NULL) {
             const struct sweep_value *value = &reader->axes[a].values[selection.values[a]];
             list_add(list, value->changes[0], value->sets[0]);
             list->has_config = true;

@@ -40,15 +40,75 @@ void sweep_read_failure(struct sweep_reader *reader)
     struct scenario_failure *failure = &reader->failure;
     bool has_axis = sweep_lists_axis(reader, SCENARIO_SWEEP_FAILURE_AXIS);
     failure->type = has_axis ? SCENARIO_FAILURE_KILLED : SCENARIO_FAILURE_COUNT;
-    if (sweep_text(reader, reader->root, "failure") != NULL) {
+    const char *word = sweep_text(reader, reader->root, "failure");
+    failure->is_all = word != NULL && strcmp(word, SCENARIO_FAILURE_ALL) == 0;
+    if (failure->is_all) {
+        failure->type = SCENARIO_FAILURE_KILLED;
+    } else if (word != NULL) {
         failure->type = scenario_failure_find(
             sweep_failure_word(reader, scenario_node_find(reader->root, "failure")));
     }
     if (reader->given.type != SCENARIO_FAILURE_COUNT) {
         failure->type = reader->given.type;
+        failure->is_all = reader->given.is_all;
     }
     (void)sweep_scalar(reader, SWEEP_ROOT, reader->root, "longest-pause", &failure->pause_ns);
     failure->pause_ns = reader->given.pause_ns > 0 ? reader->given.pause_ns : failure->pause_ns;
+}
+
+// Faults that equal a failure type would only repeat its runs.
+static bool has_other_faults(struct sweep_reader *reader)
+{
+    struct scenario scenario = {0};
+    const int status = reader->n_trees > 0
+                           ? sweep_load(reader, (struct sweep_selection){0}, NULL, NULL, &scenario)
+                           : SCENARIO_INVALID;
+    bool has_faults = status == SCENARIO_OK && scenario.config.n_faults > 0;
+    for (enum scenario_failure_type type = 0; has_faults && type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct scenario_failure failure = {.type = type,
+                                                 .pause_ns = reader->failure.pause_ns};
+        has_faults = scenario_failure_info(type)->action == NULL ||
+                     scenario_failure_changes(&scenario, &failure);
+    }
+    scenario_release(&scenario);
+    if (status == SCENARIO_ENOMEM) {
+        scenario_out_of_memory(&reader->loader.memory);
+    }
+    return has_faults;
+}
+
+void sweep_add_failure_axis(struct sweep_reader *reader)
+{
+    struct scenario_loader *loader = &reader->loader;
+    const struct scenario_node *key = scenario_node_find(reader->root, "failure");
+    const struct scenario_place place = key != NULL ? key->place : reader->root->place;
+    if (failure_axis(reader) != NULL || scenario_node_find(reader->root, "points") != NULL) {
+        scenario_error(loader, place,
+                       "the failure 'all' adds an axis of failure types, so it cannot be combined "
+                       "with %s; remove one of the two",
+                       failure_axis(reader) != NULL ? "another such axis" : "'points'");
+        return;
+    }
+    const bool has_own = has_other_faults(reader);
+    struct sweep_axis *axis = sweep_axis_append(reader, place);
+    if (axis == NULL) {
+        return;
+    }
+    *axis = (struct sweep_axis){
+        .map = scenario_node_new(loader, SCENARIO_NODE_MAP, SCENARIO_OVERRIDE, place),
+        .name = SCENARIO_SWEEP_FAILURE_AXIS,
+        .path = SCENARIO_SWEEP_FAILURE_AXIS,
+        .name_place = place,
+        .path_place = place,
+        .failures = true,
+        .is_condition = true};
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct scenario_failure_info *info = scenario_failure_info(type);
+        if (info->action != NULL || (type == SCENARIO_FAILURE_SCENARIO && has_own)) {
+            (void)sweep_value_add(reader, axis, sweep_value_node(reader, axis, info->word), NULL);
+        }
+    }
+    axis->n_listed = axis->n_values;
 }
 
 bool sweep_adds_failure(const struct sweep_reader *reader)
@@ -94,7 +154,8 @@ static void check_changes(struct sweep_reader *reader, const struct scenario *sc
     }
     for (uint32_t a = 0; a < reader->n_axes; a++) {
         const struct sweep_axis *axis = &reader->axes[a];
-        for (uint32_t i = 0; i < sweep_axis_changes(axis); i++) {
+        for (uint32_t i = 0;
+             axis->values[values[a]].changes != NULL && i < sweep_axis_changes(axis); i++) {
             check_change(reader, scenario, axis->values[values[a]].changes[i]);
         }
     }

@@ -28,18 +28,21 @@ static const struct sweep_key rows[] = {
     SCALAR(SWEEP_ROOT, "scenario", SCENARIO_TEXT, NULL, 0, 0, false, NULL,
            "A scenario or a recorded job, relative to the sweep file. Omit it if an axis names the "
            "files."),
-    SCALAR(SWEEP_ROOT, "failure", SCENARIO_CHOICE, SCENARIO_FAILURE_CHOICES, 0, 0, false, NULL,
+    SCALAR(SWEEP_ROOT, "failure", SCENARIO_CHOICE,
+           SCENARIO_FAILURE_CHOICES "|" SCENARIO_FAILURE_ALL, 0, 0, false, NULL,
            "The failure of every run, at times spread over the job. It replaces the scenario's "
            "JobManager faults, unless it is scenario. Except with none, `random-numbers` then "
            "defaults to stratified. With an axis `failure`, this key names the scenario's own "
-           "condition, and its default is crash."),
+           "condition, and its default is crash. all adds such an axis, with every type and the "
+           "scenario's own faults."),
     SCALAR(SWEEP_ROOT, "longest-pause", SCENARIO_DURATION, NULL, 1, TIME_MAX, false, "30 s",
            "The length of the failure `pause`. Advised fixes fit the timeouts to it."),
     OTHER(SWEEP_ROOT, "set", SWEEP_SETTINGS, NONE, false,
           "Changes to the scenario in every configuration: a value for each path or short name."),
     SCALAR(SWEEP_ROOT, "tune", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
            "Adds the current value to each axis. "
-           "Each condition gets its own current settings."),
+           "Each condition gets its own current settings. An axis `config-file` with the role "
+           "setting gets the job's own configuration."),
     SCALAR(
         SWEEP_ROOT, "one-at-a-time", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
         "With `tune`: in each condition, varies one setting at a time, from the last to the first, "
@@ -63,8 +66,9 @@ static const struct sweep_key rows[] = {
     OTHER(SWEEP_ROOT, "where", SWEEP_CONDITION, NONE, false,
           "An expression that is true for the configurations to run."),
     OTHER(SWEEP_ROOT, "replications", SWEEP_REPEATS, SWEEP_REPLICATIONS, false,
-          "Runs per configuration, each with another seed. The default is 40, or 200 for a job "
-          "with a sink."),
+          "Runs per configuration, each with another seed. The default is 40. A job with a sink "
+          "gets 200: with `tune` or advised fixes and one condition, only for the values that "
+          "could win."),
     SCALAR(SWEEP_ROOT, "random-numbers", SCENARIO_CHOICE, "common|independent|stratified", 0, 0,
            false, "common",
            "common: replication r has the same seed in every configuration. independent: every run "

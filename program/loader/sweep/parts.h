@@ -256,6 +256,11 @@ void sweep_publish_axes(struct sweep_reader *reader);
 
 // Appends an axis without values; NULL after an error.
 struct sweep_axis *sweep_axis_append(struct sweep_reader *reader, struct scenario_place place);
+// Makes the node of a value that the sweep adds to an axis.
+const struct scenario_node *sweep_value_node(struct sweep_reader *reader,
+                                             const struct sweep_axis *axis, const char *text);
+// Appends the axis of the failure `all`, after those of the file.
+void sweep_add_failure_axis(struct sweep_reader *reader);
 // Appends a value without changes.
 struct sweep_value *sweep_value_add(struct sweep_reader *reader, struct sweep_axis *axis,
                                     const struct scenario_node *node, const char *label);

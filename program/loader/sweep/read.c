@@ -478,6 +478,9 @@ void sweep_read(struct sweep_reader *reader)
     if (axes != NULL) {
         sweep_read_axes(reader, axes);
     }
+    if (reader->failure.is_all) {
+        sweep_add_failure_axis(reader);
+    }
     if (sobol != NULL) {
         sweep_read_sobol(reader, sobol);
     }

@@ -27,6 +27,7 @@
 #define SCENARIO_SWEEP_FIXES_AXIS "fixes"        // name and path of the axis that `fixes` adds
 #define SCENARIO_SWEEP_FAILURE_AXIS "failure"    // the path of an axis of failure types
 #define SCENARIO_SWEEP_CONFIG_AXIS "config-file" // the path of an axis of Flink configurations
+#define SCENARIO_SWEEP_OWN_CONFIG "as-written"   // the value that `tune` adds to such a setting
 #define SCENARIO_SWEEP_KEY_SIZE 33u              // 32 hexadecimal digits and a zero
 
 enum scenario_axis_kind {
@@ -92,7 +93,9 @@ struct scenario_point {
 };
 
 struct scenario_replications {
-    bool until; // without it, every point has `at_least` runs
+    bool until; // without it or `is_raced`, every point has `at_least` runs
+    // Every point has `at_least` runs, and those that could win have `at_most`. The caller sets it.
+    bool is_raced;
     // With `tune`: the number of runs of a point. Otherwise 0.
     uint32_t tuning;
     // `one-at-a-time`: a point runs only when the search reaches it.

@@ -2,6 +2,7 @@
 //
 // What differs between two points of a sweep: their results, and their options.
 #include <stdio.h>
+#include <math.h>
 #include <string.h>
 
 #include "loader/flink_keys.h"
@@ -34,8 +35,17 @@ struct claim ranking_compare(const struct grid_point *baseline, const struct gri
                              enum grid_metric metric)
 {
     const struct stats_difference difference = grid_compare_metric(baseline, candidate, metric);
+    struct claim claim = ranking_judge(baseline, candidate, &difference);
+    const struct stats_interval interval = claim.change.interval;
 
-    return ranking_judge(baseline, candidate, &difference);
+    // The size must agree with the means in the tables, which are scaled after a race.
+    if ((baseline->has_fewer_runs || candidate->has_fewer_runs) && claim.state != CLAIM_UNKNOWN &&
+        baseline->all[metric].mean > 0) {
+        const double percent = 100 * (candidate->all[metric].mean / baseline->all[metric].mean - 1);
+
+        claim.change.value = fmax(interval.low, fmin(interval.high, percent));
+    }
+    return claim;
 }
 
 struct claim ranking_lost_change(const struct grid *grid, uint32_t point)

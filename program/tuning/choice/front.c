@@ -8,6 +8,8 @@
 #include "util/allocate.h"
 #include "util/sort.h"
 
+#define SAME_IO_SHARE 0.01 // a smaller saving of I/O does not count
+
 // Bytes come last, because only their front has points that are reported as near it.
 static const enum grid_metric io_metrics[] = {GRID_COST, GRID_REQUESTS, GRID_BYTES};
 
@@ -93,7 +95,10 @@ static bool dominates(const struct grid_point *a, const struct grid_point *b, en
         stats_negligible_ns(a->all[GRID_MAKESPAN].mean, stats_spared_share(a->runs, a->n_runs));
 
     // Otherwise any amount of I/O would be on the front for the milliseconds that it saves.
-    return cost < 0 ? lost <= negligible_ns : cost <= 0 && lost < 0;
+    if (cost <= 0) {
+        return cost < 0 ? lost <= negligible_ns : lost < 0;
+    }
+    return cost < SAME_IO_SHARE * a->all[io].mean && lost < -negligible_ns;
 }
 
 // Whether it is certain that `a` needs no more of the metric than `b`.
@@ -140,7 +145,8 @@ static bool is_near(const struct grid *grid, uint32_t point, const uint32_t *fro
 
 // --- the front -----------------------------------------------------------------------------------
 
-// In the order of the candidates, only the latest member can dominate the next one. Checking a
+// In the order of the candidates, only the latest member can dominate the next one, and that one
+// only the last members. Checking a
 // point is slow, so that waits until it is about to join.
 static void find_members(struct front *front, struct ranking *t)
 {
@@ -157,6 +163,13 @@ static void find_members(struct front *front, struct ranking *t)
             if (point->exclusion != NULL) {
                 continue;
             }
+        }
+        for (; front->n_members > 0; front->n_members--) {
+            struct grid_point *last = &front->grid->points[front->members[front->n_members - 1]];
+            if (!dominates(point, last, front->io)) {
+                break;
+            }
+            last->front[front->io] = false;
         }
         point->front[front->io] = true;
         front->members[front->n_members++] = index;

@@ -11,6 +11,7 @@
 #include "database/query.h"
 #include "experiment/statistics/warnings.h"
 #include "loader/flink_keys.h"
+#include "tuning/choice/parts.h"
 #include "util/allocate.h"
 #include "util/sort.h"
 
@@ -267,8 +268,8 @@ static bool only_costs(const struct ranking *t, const struct grid_point *point)
 
 // Less I/O does not pay for clearly more lost work or delay than with the current values, unless a
 // rule rejects those.
-static int choose_by_own_costs(const struct ranking *t, uint32_t current, const double *costs,
-                               struct ranking_row *rows, uint32_t *best)
+int ranking_choose_by_own_costs(const struct ranking *t, uint32_t current, const double *costs,
+                                struct ranking_row *rows, uint32_t *best)
 {
     const struct grid *grid = t->grid;
     bool *are_harmful = util_calloc((size_t)grid->n_points + 1, sizeof(*are_harmful));
@@ -432,8 +433,8 @@ static void find_least_durations(const struct grid *grid, double *least_ns)
     }
 }
 
-// Returns the costs by point, for the points of one step or, with GRID_NONE, for all.
-static double *list_costs(const struct ranking *t, uint32_t axis)
+// The caller frees `unavoidable_ns`.
+static struct measure find_measure(const struct ranking *t, uint32_t axis)
 {
     const struct grid *grid = t->grid;
     const bool is_duration = t->terms.compares_durations;
@@ -445,11 +446,19 @@ static double *list_costs(const struct ranking *t, uint32_t axis)
         .least_bytes = find_least_io(grid, GRID_BYTES),
         .least_requests = find_least_io(grid, GRID_REQUESTS),
         .unavoidable_ns = util_calloc((size_t)grid_unpooled(grid)->n_points + 1, sizeof(double))};
-    double *costs = util_calloc((size_t)grid->n_points + 1, sizeof(*costs));
 
     if (is_duration && measure.weighs_io) {
         find_least_durations(grid, measure.unavoidable_ns);
     }
+    return measure;
+}
+
+double *ranking_list_costs(const struct ranking *t, uint32_t axis)
+{
+    const struct grid *grid = t->grid;
+    const struct measure measure = find_measure(t, axis);
+    double *costs = util_calloc((size_t)grid->n_points + 1, sizeof(*costs));
+
     for (uint32_t i = 0; i < grid->n_points; i++) {
         const struct grid_point *point = &grid->points[i];
         const bool is_row = ranking_is_in_grid(grid, i) && !point->is_excluded &&
@@ -461,12 +470,40 @@ static double *list_costs(const struct ranking *t, uint32_t axis)
     return costs;
 }
 
+double ranking_lowest_cost(const struct ranking *t, uint32_t axis, uint32_t point, uint32_t rival)
+{
+    const struct measure measure = find_measure(t, axis);
+    const struct grid_point *other = &t->grid->points[rival];
+    struct grid_point lucky = t->grid->points[point];
+    const struct claim change = ranking_compare(other, &lucky, measure.metric);
+    const double low_percent = (change.change.value + change.change.interval.low) / 2;
+
+    if (!change.is_identical) {
+        lucky.all[measure.metric].mean =
+            isfinite(low_percent) ? mean_of(other, measure.metric) * (1 + low_percent / 100) : 0;
+    }
+    const double cost = cost_of(&lucky, &measure);
+
+    free(measure.unavoidable_ns);
+    return cost;
+}
+
 static void choose_along(struct ranking *t, uint32_t axis, uint32_t current)
 {
-    double *costs = list_costs(t, axis);
+    if (t->grid->first != NULL) {
+        race_choose(t, axis, current);
+        return;
+    }
+    double *costs = ranking_list_costs(t, axis);
 
-    choose_by_own_costs(t, current, costs, t->rows, &t->best);
+    ranking_choose_by_own_costs(t, current, costs, t->rows, &t->best);
     free(costs);
+}
+
+int ranking_choose_among_all(struct ranking *t)
+{
+    choose_along(t, GRID_NONE, t->grid->fixed);
+    return t->grid->queries->code;
 }
 
 int ranking_follow_steps(struct ranking *t, uint32_t n_steps)
@@ -506,11 +543,16 @@ static bool has_changes_of(const struct grid *grid, uint32_t point, uint32_t oth
     return true;
 }
 
-uint32_t ranking_rank(const struct ranking *t, uint32_t *points, uint32_t n_max)
+// A race has ended early for the next best points, so these are ranked by the first runs.
+uint32_t ranking_rank(const struct ranking *ranking, uint32_t *points, uint32_t n_max)
 {
+    struct ranking paired = *ranking;
+
+    paired.grid = ranking->grid->first != NULL ? ranking->grid->first : ranking->grid;
+    const struct ranking *t = &paired;
     const struct grid *grid = t->grid;
     struct ranking_row *rows = util_calloc((size_t)grid->n_points + 1, sizeof(*rows));
-    double *costs = list_costs(t, GRID_NONE);
+    double *costs = ranking_list_costs(t, GRID_NONE);
     uint32_t next = t->best;
     uint32_t n = 0;
 
@@ -519,7 +561,8 @@ uint32_t ranking_rank(const struct ranking *t, uint32_t *points, uint32_t n_max)
         for (uint32_t i = 0; i < grid->n_points; i++) {
             costs[i] = has_changes_of(grid, i, next) ? (double)NAN : costs[i];
         }
-        if (n == n_max || choose_by_own_costs(t, grid->fixed, costs, rows, &next) != SQLITE_OK) {
+        if (n == n_max ||
+            ranking_choose_by_own_costs(t, grid->fixed, costs, rows, &next) != SQLITE_OK) {
             break;
         }
     }
@@ -572,9 +615,19 @@ static bool lacks_log(const struct grid *grid)
     return lacks_reader;
 }
 
+static bool needs_runs(const struct ranking *t)
+{
+    for (uint32_t i = 0; i < t->grid->n_points; i++) {
+        if (t->rows[i].needs_runs) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static enum ranking_gap check_runs(const struct ranking *t)
 {
-    if (ranking_is_incomplete(t->grid)) {
+    if (ranking_is_incomplete(t->grid) || needs_runs(t)) {
         return RANKING_INCOMPLETE;
     }
     if (lacks_log(t->grid)) {
@@ -620,7 +673,7 @@ void ranking_decide(struct ranking *t)
     if (grid->is_stepwise && grid->fixed != GRID_NONE) {
         ranking_follow_steps(t, grid->n_axes);
     } else {
-        choose_along(t, GRID_NONE, grid->fixed);
+        ranking_choose_among_all(t);
     }
     t->gap = check_runs(t);
     // Such runs compare nothing. What a rule says of a value still holds.
@@ -654,13 +707,18 @@ bool ranking_is_in_table(const struct ranking *t, uint32_t axis, uint32_t point)
 
 const char *ranking_gap_name(enum ranking_gap gap)
 {
-    static const char *const names[] = {
-        [RANKING_EARLIER_RULE] = "earlier-rule", [RANKING_INCOMPLETE] = "incomplete",
-        [RANKING_NO_SETTINGS] = "no-settings",   [RANKING_FEW_HITS] = "few-hits",
-        [RANKING_NO_FAILURE] = "no-failover",    [RANKING_ALL_DROPPED] = "all-ruled-out",
-        [RANKING_ONE_MOMENT] = "one-moment",     [RANKING_FEW_RUNS] = "few-runs",
-        [RANKING_NO_LOG] = "no-log",             [RANKING_UNTESTED_FIXES] = "untested-fixes",
-        [RANKING_CHANGED_JOB] = "changed-job"};
+    static const char *const names[] = {[RANKING_EARLIER_RULE] = "earlier-rule",
+                                        [RANKING_INCOMPLETE] = "incomplete",
+                                        [RANKING_NO_SETTINGS] = "no-settings",
+                                        [RANKING_FEW_HITS] = "few-hits",
+                                        [RANKING_NO_FAILURE] = "no-failover",
+                                        [RANKING_ALL_DROPPED] = "all-ruled-out",
+                                        [RANKING_ONE_MOMENT] = "one-moment",
+                                        [RANKING_FEW_RUNS] = "few-runs",
+                                        [RANKING_NO_LOG] = "no-log",
+                                        [RANKING_UNTESTED_FIXES] = "untested-fixes",
+                                        [RANKING_CHANGED_JOB] = "changed-job",
+                                        [RANKING_NO_BEST_FILE] = "no-best-file"};
 
     return names[gap];
 }

@@ -20,9 +20,10 @@ enum ranking_gap { // why the runs of a condition recommend no point
     RANKING_NO_FAILURE,
     RANKING_NO_LOG, // the sweep varies only settings of an event log that nothing reads
     RANKING_ALL_DROPPED,
+    RANKING_NO_BEST_FILE, // each compared file is clearly worse than another in some condition
     // In these cases, there is a best point.
-    RANKING_ONE_MOMENT, // a snapshot just before it can make the worst pause look best
-    RANKING_FEW_RUNS,   // fewer than `runs_needed`
+    RANKING_ONE_MOMENT,     // a snapshot just before it can make the worst pause look best
+    RANKING_FEW_RUNS,       // fewer than `runs_needed`
     RANKING_UNTESTED_FIXES, // its options would include fixes that can add duplicate rows
     RANKING_CHANGED_JOB     // its options were tested with other files
 };
@@ -31,6 +32,7 @@ struct ranking_row {
     enum choice_step step;
     // That rejects the point. In a large sweep, only points that would be chosen are checked.
     const struct hazard *rule;
+    bool needs_runs; // it could still win a race, or is compared with those that can
 };
 
 struct ranking {
@@ -62,6 +64,8 @@ void ranking_conclude(struct ranking *ranking, uint32_t nearest);
 // Makes the first choices of a stepwise sweep with the points that have runs, and sets only `rows`,
 // `centers`, `winners` and `best`. It has a step for each axis. Returns a SQLite code.
 int ranking_follow_steps(struct ranking *ranking, uint32_t n_steps);
+// The same for a sweep without steps. It sets only `rows` and `best`.
+int ranking_choose_among_all(struct ranking *ranking);
 // Lists the best point, and then each that would be best without the changes of those before it, as
 // long as they are better than the grid's `fixed` point. Returns their number.
 uint32_t ranking_rank(const struct ranking *ranking, uint32_t *points, uint32_t n_max);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tuning/choice/result.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 
 #include "database/query.h"
@@ -22,8 +23,14 @@ bool selection_judges(const struct selection *selection, uint32_t condition, uin
     return t->best == GRID_NONE ? ranking_is_in_grid(t->grid, point) : point == t->best;
 }
 
+static bool is_allowed_failure(const struct run_observation *run, uint64_t allowed_causes)
+{
+    return !run_has_finished(run) && (allowed_causes >> run->cause & 1) != 0;
+}
+
 // If `expect` was tested apart, these runs need only end as it `allows`.
-static struct run_tally tally_point(const struct grid_point *point, const struct scenario *allows)
+static struct run_tally tally_point(const struct grid_point *point, const struct scenario *allows,
+                                    uint64_t allowed_causes)
 {
     struct run_tally tally = {.tests_expect = true,
                               .missing = point->n_broken[GRID_CRASHED] + point->n_broken[GRID_CUT],
@@ -39,10 +46,29 @@ static struct run_tally tally_point(const struct grid_point *point, const struct
             run.misses_expect &= run.outcome != MODEL_OUTCOME_FINISHED &&
                                  (allows->allowed_outcomes & 1u << run.outcome) == 0;
         }
+        run.misses_expect &= !is_allowed_failure(&run, allowed_causes);
         run_tally_add(&tally, &run);
     }
     run_tally_note_faults(&tally, &point->faults);
     return tally;
+}
+
+static void note_allowed_failures(const struct grid_point *point, uint64_t allowed_causes,
+                                  struct run_judgement *judgement)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < point->n_runs; i++) {
+        n += is_allowed_failure(&point->runs[i], allowed_causes);
+    }
+    if (n > 0) {
+        char *text = util_format("%" PRIu32 " of %" PRIu32 " runs fail or hang because of a rule "
+                                 "that the job's comments allow",
+                                 n, point->n_runs);
+
+        run_judgement_note(judgement, RUN_ENTRY_RISK, text);
+        free(text);
+    }
 }
 
 static void judge_point(struct selection *selection, const struct grid_point *point,
@@ -54,7 +80,13 @@ static void judge_point(struct selection *selection, const struct grid_point *po
     selection->is_judged = sweep_findings_read(&findings, selection->grid, point->stored_label);
     if (selection->is_judged) {
         grid_read_expectations(selection->grid, point, &expected);
-        struct run_tally tally = tally_point(point, findings.has_expect ? &expected : NULL);
+        // As in `check`, no comment excuses a failure with the scenario's own faults or `expect`.
+        const uint64_t allowed_causes = grid_has_own_faults(selection->grid, point) ||
+                                                (expected.expects && !findings.has_expect)
+                                            ? 0
+                                            : findings.allowed_causes;
+        struct run_tally tally =
+            tally_point(point, findings.has_expect ? &expected : NULL, allowed_causes);
         char *occasion = util_format("with %s", point->label);
 
         // A failure type tests the recovery, whether or not the runs meet the history too.
@@ -63,6 +95,7 @@ static void judge_point(struct selection *selection, const struct grid_point *po
             tally.hits = (struct run_hits){0};
         }
         run_judgement_add(judgement, &findings.expect);
+        note_allowed_failures(point, allowed_causes, judgement);
         tally.occasion = occasion;
         if (selection->grid->queries->code == SQLITE_OK) {
             run_judge(findings.has_expect ? &(struct scenario){0} : &expected, &findings.of_files,
@@ -72,6 +105,39 @@ static void judge_point(struct selection *selection, const struct grid_point *po
     }
     scenario_release(&expected);
     sweep_findings_release(&findings);
+}
+
+// The user does not have the advised fixes. What the job as written does not show is only a risk.
+static void excuse_fixes(struct selection *selection, const struct ranking *t,
+                         struct run_judgement *judgement)
+{
+    const struct grid *grid = t->grid;
+    struct run_judgement written = {0};
+    struct run_judgement excused = {0};
+
+    if (!grid->is_advised || grid->current == GRID_NONE || grid->current == grid->fixed) {
+        return;
+    }
+    judge_point(selection, &grid->points[grid->current], &written);
+    const bool is_known = selection->is_judged;
+
+    // Of an earlier release's sweep, the job as written may have no findings.
+    selection->is_judged = true;
+    for (uint32_t i = 0; is_known && i < judgement->n_entries; i++) {
+        struct run_entry *entry = &judgement->entries[i];
+
+        if ((entry->kind == RUN_ENTRY_WRONG_OUTPUT || entry->kind == RUN_ENTRY_MISSED) &&
+            !run_judgement_has(&written, entry->kind)) {
+            entry->kind = RUN_ENTRY_RISK;
+            run_judgement_note(&excused, RUN_ENTRY_RISK, entry->text);
+            selection->blames_fixes = true;
+        }
+    }
+    // The screen shows only the first risk.
+    run_judgement_add(&excused, judgement);
+    run_judgement_release(judgement);
+    run_judgement_release(&written);
+    *judgement = excused;
 }
 
 // One row that fails settles the verdict, and a screen has no room for the reasons of all. But
@@ -92,6 +158,9 @@ static void judge_condition(struct selection *selection, uint32_t condition)
             t->recommended = GRID_NONE;
             t->status = RANKING_NONE;
         }
+        if (run_judgement_verdict(&judgement) == UTIL_FAIL) {
+            excuse_fixes(selection, t, &judgement);
+        }
         if (!is_settled) {
             run_judgement_add(&selection->result, &judgement);
         }
@@ -104,6 +173,7 @@ static void judge_sweep(struct selection *selection)
     const struct grid *grid = selection->grid;
 
     run_judgement_release(&selection->result);
+    selection->blames_fixes = false;
     // An earlier release may have stored no findings, or an advice without a verdict.
     selection->is_judged =
         grid->is_sweep && !grid->is_sensitivity && selection->objective == NULL &&

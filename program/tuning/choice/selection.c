@@ -119,6 +119,29 @@ static void decide_condition(struct selection *selection, uint32_t c)
 
 // --- all conditions ------------------------------------------------------------------------------
 
+// The file that is best in one condition can be clearly worse in another.
+static void adopt_comparison(struct selection *selection)
+{
+    const struct comparison *comparison = &selection->comparison;
+
+    for (uint32_t c = 0; c < selection->grid->n_conditions; c++) {
+        struct ranking *t = &selection->rankings[c];
+
+        if (t->gap == RANKING_INCOMPLETE || t->gap == RANKING_FEW_HITS) {
+            continue;
+        }
+        t->best = comparison->best != GRID_NONE ? comparison_index(comparison, c, comparison->best)
+                                                : GRID_NONE;
+        t->gap = t->best != GRID_NONE ? RANKING_NO_GAP : RANKING_NO_BEST_FILE;
+        for (uint32_t i = 0; i < t->grid->n_points; i++) {
+            t->rows[i].step = i == t->best              ? CHOICE_CHOSEN
+                              : t->rows[i].rule != NULL ? CHOICE_REJECTED
+                                                        : CHOICE_NOT_COMPARED;
+        }
+        ranking_conclude(t, GRID_NONE);
+    }
+}
+
 // The best point of a condition, with the values of the whole grid's axes.
 static const uint32_t *best_values(const struct selection *selection, uint32_t condition)
 {
@@ -161,7 +184,10 @@ static void find_common(struct selection *selection)
     struct grid *pooled = selection->pooled = util_calloc(1, sizeof(*pooled));
 
     grid_pool(pooled, grid, is_pooled);
-    if (pooled->n_points > 0) {
+    for (uint32_t i = 0; grid->has_earlier_rule && i < pooled->n_points; i++) {
+        selection->common = pooled->points[i].members[0]->earlier.is_common ? i : selection->common;
+    }
+    if (pooled->n_points > 0 && !grid->has_earlier_rule) {
         struct ranking t = ranking_begin(pooled, util_calloc(pooled->n_points, sizeof(*t.rows)));
 
         ranking_decide(&t);
@@ -252,14 +278,19 @@ static void rank(struct selection *selection, const struct grid *grid,
         if (selection_has_runs(selection, c)) {
             decide_condition(selection, c);
         }
-        if (grid->has_changed_job) {
-            withhold_for_changed_job(&selection->rankings[c]);
-        }
+    }
+    if (objective == NULL) {
+        selection->comparison = comparison_of(grid, selection->rankings);
+    }
+    if (selection->comparison.grid != NULL) {
+        adopt_comparison(selection);
+    }
+    for (uint32_t c = 0; grid->has_changed_job && c < grid->n_conditions; c++) {
+        withhold_for_changed_job(&selection->rankings[c]);
     }
     front_mark(selection);
     selection->agrees = all_agree(selection);
-    if (!selection->agrees && !grid->has_earlier_rule && !grid->has_changed_job &&
-        !grid_has_gaps(grid)) {
+    if (!selection->agrees && !grid->has_changed_job && !grid_has_gaps(grid)) {
         find_common(selection);
     }
 }
@@ -337,7 +368,9 @@ const struct grid *selection_compared_in(const struct selection *selection, uint
 
 bool selection_is_incomplete(const struct selection *selection)
 {
-    return ranking_is_incomplete(selection->rankings[selection->shown].grid);
+    const struct ranking *t = &selection->rankings[selection->shown];
+
+    return ranking_is_incomplete(t->grid) || t->gap == RANKING_INCOMPLETE;
 }
 
 enum ranking_status selection_status(const struct selection *selection)

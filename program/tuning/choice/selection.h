@@ -5,6 +5,7 @@
 #ifndef RECOUP_TUNING_CHOICE_SELECTION_H
 #define RECOUP_TUNING_CHOICE_SELECTION_H
 
+#include "tuning/choice/comparison.h"
 #include "tuning/choice/ranking.h"
 #include "tuning/stored/advice.h"
 
@@ -32,10 +33,12 @@ struct selection {
     // If the conditions do not agree: the grid that is pooled over them, and its choice.
     struct grid *pooled;
     uint32_t common;            // GRID_NONE if there is none
+    struct comparison comparison; // of files; it has no grid in any other sweep
     struct ranking_row *rows;   // of all trade-offs
     struct sweep_advice advice; // for the shown condition; its screen is empty if there is none
     bool is_judged;             // by selection_judge
     struct run_judgement result;
+    bool blames_fixes; // the best point fails only because of the advised fixes, so that is a risk
 };
 
 // Decides on a grid with runs, by its rule or by an objective, and reads its stored advice. With

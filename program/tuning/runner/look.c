@@ -236,7 +236,14 @@ static void say_replications(const struct scenario_replications *r, struct util_
 {
     char width[UTIL_UNITS_SIZE];
 
-    if (r->tuning > 0 || !r->until) {
+    if (r->is_raced) {
+        util_text_format(text,
+                         "Runs per configuration: %" PRIu32 ", and %" PRIu32
+                         " for the current ones and those that could win\n",
+                         r->at_least, r->at_most);
+        return;
+    }
+    if (!r->until) {
         util_text_format(text, "Runs per configuration: %" PRIu32 "\n", r->at_least);
         return;
     }
@@ -252,26 +259,47 @@ static void say_replications(const struct scenario_replications *r, struct util_
         r->at_least, r->at_most, r->metric->name, width, (double)r->confidence_nano / 1e7);
 }
 
-// The factor by which the runs that are planned first can grow.
-static double growth(const struct scenario_sweep *sweep)
+static bool is_decided(struct sweep_runner *runner)
 {
-    const struct scenario_replications *r = &sweep->replications;
-
-    return (double)r->at_most / r->at_least;
+    return runner->total == 0 && runner->database.connection != NULL &&
+           DATABASE_QUERY(&runner->database,
+                          "SELECT 1 FROM decision JOIN point ON point.id = point_id JOIN sweep"
+                          " ON sweep.id = sweep_id WHERE name = ? AND verdict <> 'incomplete'",
+                          runner->sweep->name) != 0;
 }
 
-static void say_runs(const struct sweep_runner *runner, struct util_text *text)
+// The runs to do in the main sweep, if every point gets as many as it can.
+static uint64_t count_most_runs(struct sweep_runner *runner)
+{
+    const struct scenario_replications *r = &runner->sweep->replications;
+    uint64_t most = runner->total;
+
+    if (!r->is_raced) {
+        return most * r->at_most / r->at_least;
+    }
+    if ((runner->options->shards > 1 && !r->is_stepwise) || is_decided(runner)) {
+        return most;
+    }
+    for (uint32_t p = 0; p < runner->sweep->n_points; p++) {
+        const struct sweep_point_runs *point = &runner->points[p];
+
+        most += point->selected && point->n < r->at_most ? r->at_most - point->n : 0;
+    }
+    return most;
+}
+
+static void say_runs(const struct sweep_runner *runner, uint64_t most, struct util_text *text)
 {
     static const enum database_plan_state states[] = {DATABASE_PLAN_CRASHED, DATABASE_PLAN_TIMEOUT,
                                                       DATABASE_PLAN_DIFFERS};
     const uint64_t *n = runner->outcome->states;
 
-    util_text_format(text, "Runs: %s%" PRIu64 " to do, %" PRIu64 " done\n",
-                     runner->total > 0 &&
-                             (growth(runner->sweep) > 1 || runner->sweep->replications.is_stepwise)
-                         ? "at least "
-                         : "",
-                     runner->total, n[DATABASE_PLAN_DONE] + n[DATABASE_PLAN_FINDING]);
+    util_text_format(text, "Runs: %" PRIu64, runner->total);
+    if (most > runner->total) {
+        util_text_format(text, " to %" PRIu64, most);
+    }
+    util_text_format(text, " to do, %" PRIu64 " done\n",
+                     n[DATABASE_PLAN_DONE] + n[DATABASE_PLAN_FINDING]);
     for (size_t i = 0; i < sizeof(states) / sizeof(states[0]); i++) {
         if (n[states[i]] > 0 && runner->options->retry != states[i]) {
             util_text_format(text, "%" PRIu64 " ended as %s; to run them again, add --retry %s\n",
@@ -285,13 +313,12 @@ static void say_runs(const struct sweep_runner *runner, struct util_text *text)
     }
 }
 
-// `further` are the runs outside the main sweep, which the runner's total includes.
 static void say_estimate(const struct sweep_runner *runner, const struct estimate *estimate,
-                         uint64_t further, struct util_text *text)
+                         uint64_t most_runs, struct util_text *text)
 {
     uint32_t workers = runner->options->workers;
     double runs = (double)runner->total;
-    double most = (runs - (double)further) * growth(runner->sweep) + (double)further;
+    double most = (double)most_runs;
     char time[UTIL_UNITS_SIZE];
     char size[UTIL_UNITS_SIZE];
 
@@ -413,9 +440,11 @@ bool sweep_look(const struct sweep_options *options, struct sweep_outcome *outco
                              options->further_runs);
         }
         further += options->further_runs;
+        const uint64_t most = count_most_runs(&runner) + further;
+
         runner.total += further;
-        say_runs(&runner, text);
-        say_estimate(&runner, &estimate, further, text);
+        say_runs(&runner, most, text);
+        say_estimate(&runner, &estimate, most, text);
     }
     for (uint32_t i = 0; i < trials.n_records; i++) {
         run_record_release(&trials.records[i]);

@@ -26,13 +26,6 @@ struct sweep_point_runs {
     uint32_t n, capacity;
     uint32_t wanted; // of these, not yet ended
     bool selected;   // by --where
-    uint32_t ended;  // by this runner
-    int64_t wall_ns; // that they took in their workers, together
-};
-
-struct sweep_step { // what the progress line says about a sweep of several parts
-    uint32_t number, total;
-    const char *name; // NULL before the first step
 };
 
 struct sweep_scenario { // of a point, in a worker
@@ -48,7 +41,6 @@ struct sweep_runner {
     const struct sweep_options *options;
     const struct scenario_sweep *sweep;
     struct sweep_outcome *outcome;
-    struct scenario_sweep derived; // by a stepwise search from its sweep, whose memory it borrows
     struct database database;
     struct database_plan plan;
     struct database_writer writer;
@@ -67,9 +59,8 @@ struct sweep_runner {
     uint64_t exhausted;          // runs that --retry means, but that were tried too often
     uint64_t total;              // runs wanted so far
     uint64_t ended;              // of these
-    struct sweep_step step;
-    int64_t started_ns;
-    int64_t said_ns;
+    uint64_t expected;           // runs of all steps and sensitivity sweeps; an estimate
+    int64_t started_ns;          // of the current round
     char started_at[32]; // UTC, of the second below
     int64_t started_at_s;
 };
@@ -107,12 +98,11 @@ void sweep_stop_decide(struct sweep_runner *runner, uint32_t point);
 bool sweep_run_one(struct sweep_runner *runner, const struct scenario_sweep *sweep,
                    const uint32_t *runs);
 
-// search.c: runs the steps of a stepwise sweep. False after an error.
+// search.c: makes the runs of the main sweep, in as many rounds as its steps and its race need.
+// False after an error.
 bool sweep_search(struct sweep_runner *runner);
-// Sets the runs of the points that such a sweep has before its first step.
+// Sets the runs of the points that a stepwise sweep has before its first step.
 void sweep_search_mark_start(const struct scenario_sweep *sweep, uint32_t *runs);
-// The number of axes that such a sweep varies.
-uint32_t sweep_search_count_steps(const struct scenario_sweep *sweep);
 
 // record.c: writes what runs and what has ended. Errors stay in the database's code.
 void sweep_record_prepare(struct sweep_runner *runner);
@@ -132,14 +122,10 @@ bool sweep_fail(struct sweep_runner *runner, const char *message);
 // `workers` is 0. The caller adds `next` and `keep`.
 void sweep_prepare_executor(struct sweep_runner *runner, uint32_t workers);
 
-// progress.c
-// The time until all wanted runs have ended, when what has ended took `elapsed_ns`: a run costs
-// what the runs of its point cost so far, or the mean of the other points where none has ended.
-// -1: nothing has ended yet.
-int64_t sweep_eta_ns(const struct sweep_point_runs *points, uint32_t n_points, int64_t elapsed_ns);
-// Names the next step in the progress line. `name` is borrowed.
-void sweep_progress_begin_step(struct sweep_runner *runner, const char *name);
-void sweep_progress_say(struct sweep_runner *runner, int64_t now_ns, bool last);
+// progress.c: sets `expected`, once the database is open.
+void sweep_progress_estimate(struct sweep_runner *runner);
+// Passes the counts of the whole sweep to its events.
+void sweep_progress_report(const struct sweep_runner *runner);
 // A remark with printf's format, at most about a thousand bytes.
 void sweep_remark(struct sweep_runner *runner, const char *format, ...)
     __attribute__((format(printf, 2, 3)));

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a running sweep says: one line about its progress, and remarks.
+// What a running sweep says: its progress, and remarks.
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 
-#include "sim/time_units.h"
+#include "database/definition.h"
+#include "database/query.h"
 #include "tuning/runner/parts.h"
-#include "util/units.h"
 
-#define PROGRESS_NS NS_PER_S
+#define CONTENDERS_ONE_IN 6u // of the points of a race, in a typical sweep
 
 void sweep_remark(struct sweep_runner *runner, const char *format, ...)
 {
@@ -36,97 +36,53 @@ void sweep_command(const struct sweep_runner *runner, uint64_t item, struct util
     util_text_format(text, " --seed %" PRIu64, seed);
 }
 
-int64_t sweep_eta_ns(const struct sweep_point_runs *points, uint32_t n_points, int64_t elapsed_ns)
+static uint64_t count_likely_runs(const struct scenario_sweep *sweep)
 {
-    double done_ns = 0;
-    double left_ns = 0;  // at points of known cost
-    double means_ns = 0; // sum of the mean cost of the points below
-    double unknown = 0;  // runs left at points of unknown cost
-    uint32_t known = 0;
-    double eta_ns;
+    const struct scenario_replications *replications = &sweep->replications;
+    uint64_t n = 0;
 
-    for (uint32_t p = 0; p < n_points; p++) {
-        double mean_ns = points[p].ended > 0 ? (double)points[p].wall_ns / points[p].ended : 0;
-
-        done_ns += (double)points[p].wall_ns;
-        means_ns += mean_ns;
-        known += points[p].ended > 0 ? 1 : 0;
-        left_ns += mean_ns * points[p].wanted;
-        unknown += points[p].ended > 0 ? 0 : points[p].wanted;
+    for (uint32_t p = 0; p < sweep->n_points; p++) {
+        n += database_point_is_in_first_path(sweep, p) ? database_point_least_runs(sweep, p) : 0;
     }
-    if (known == 0 || done_ns <= 0) {
-        return -1;
+    if (replications->is_raced) {
+        n += (uint64_t)database_sweep_count_points(sweep) *
+             (replications->at_most - replications->at_least) / CONTENDERS_ONE_IN;
     }
-    left_ns += unknown * means_ns / known;
-    eta_ns = (double)elapsed_ns * (left_ns / done_ns);
-    return eta_ns < 9e18 ? (int64_t)eta_ns : INT64_MAX;
+    return n;
 }
 
-static void say_eta(const struct sweep_runner *runner, int64_t elapsed_ns, struct util_text *text)
+// The plan of a single round is exact, and so needs no estimate.
+void sweep_progress_estimate(struct sweep_runner *runner)
 {
-    char time[UTIL_UNITS_SIZE];
-    int64_t eta_ns;
-    double rate;
+    const struct sweep_options *options = runner->options;
+    const struct scenario_sweep *sweep = options->sweep;
+    const bool has_rounds = sweep->replications.is_stepwise || sweep->replications.is_raced ||
+                            sweep->n_sensitivities > 0;
 
-    if (runner->ended == 0 || elapsed_ns <= 0) {
-        util_text_add(text, ", ETA -");
+    if (!has_rounds || options->where != NULL) {
         return;
     }
-    rate = (double)runner->ended * 1e9 / (double)elapsed_ns;
-    util_text_format(text, rate < 10 ? ", %.2f runs/s" : ", %.0f runs/s", rate);
-    eta_ns = sweep_eta_ns(runner->points, runner->sweep->n_points, elapsed_ns);
-    if (runner->ended < runner->total && eta_ns >= 0) {
-        util_text_format(text, ", ETA %s", util_duration(time, eta_ns));
+    const uint64_t stored = (uint64_t)DATABASE_QUERY(
+        &runner->database,
+        "SELECT count(*) FROM run JOIN point ON point.id = point_id JOIN sweep"
+        " ON sweep.id = sweep_id WHERE ? IN (name, " DATABASE_SWEEP_PARENT_SQL ")",
+        sweep->name);
+    uint64_t all =
+        count_likely_runs(sweep) / (sweep->replications.is_stepwise ? 1 : options->shards);
+
+    for (uint32_t i = 0; i < sweep->n_sensitivities; i++) {
+        all += count_likely_runs(&sweep->sensitivities[i]) / options->shards;
     }
+    runner->expected = all > stored ? all - stored : 0;
 }
 
-void sweep_progress_begin_step(struct sweep_runner *runner, const char *name)
+void sweep_progress_report(const struct sweep_runner *runner)
 {
-    runner->step.number++;
-    runner->step.name = name;
-}
+    const struct pool_events *events = &runner->options->events;
+    const uint64_t planned = runner->outcome->ran + (runner->total - runner->ended);
 
-// Each step counts its own runs from 0, so the line says which one it is.
-static void say_step(const struct sweep_step *step, struct util_text *text)
-{
-    if (step->total < 2 || step->name == NULL) {
-        return;
+    if (events->tick != NULL) {
+        events->tick(events->context, runner->outcome->ran,
+                     planned > runner->expected ? planned : runner->expected);
     }
-    util_text_format(text, "%" PRIu32 " of %" PRIu32 ": ", step->number, step->total);
-    for (const char *at = step->name; *at != '\0'; at++) {
-        util_text_bytes(text, *at == '-' ? " " : at, 1);
-    }
-    util_text_char(text, ' ');
-}
-
-void sweep_progress_say(struct sweep_runner *runner, int64_t now_ns, bool last)
-{
-    const uint64_t *states = runner->outcome->states;
-    uint64_t broken = states[DATABASE_PLAN_CRASHED] + states[DATABASE_PLAN_TIMEOUT];
-    struct util_text text;
-
-    if (runner->options->events.progress == NULL ||
-        (!last && now_ns - runner->said_ns < PROGRESS_NS)) {
-        return;
-    }
-    runner->said_ns = now_ns;
-    util_text_init(&text);
-    say_step(&runner->step, &text);
-    util_text_format(&text, "[%" PRIu64 "/%" PRIu64 "] %" PRIu64 " running", runner->ended,
-                     runner->total, states[DATABASE_PLAN_RUNNING]);
-    say_eta(runner, now_ns - runner->started_ns, &text);
-    // A tuning sweep replaces the scenario's faults, so its expectations do not apply.
-    if (states[DATABASE_PLAN_FINDING] > 0 && !runner->options->sweep->adds_current) {
-        util_text_format(&text, ", %" PRIu64 " with unexpected results",
-                         states[DATABASE_PLAN_FINDING]);
-    }
-    if (broken > 0) {
-        util_text_format(&text, ", %" PRIu64 " crashed or timed out", broken);
-    }
-    if (states[DATABASE_PLAN_DIFFERS] > 0) {
-        util_text_format(&text, ", %" PRIu64 " NOT DETERMINISTIC", states[DATABASE_PLAN_DIFFERS]);
-    }
-    runner->options->events.progress(runner->options->events.context, util_text_string(&text),
-                                     now_ns);
-    util_text_release(&text);
 }

@@ -161,9 +161,9 @@ static void put_in_order(struct sweep_runner *runner)
 static void imagine_point(struct sweep_runner *runner, uint32_t index)
 {
     struct sweep_point_runs *point = &runner->points[index];
-    const struct scenario_replications *runs = &runner->sweep->replications;
+    const uint32_t least = database_point_least_runs(runner->sweep, index);
 
-    for (uint32_t r = 0; r < runs->at_least; r++) {
+    for (uint32_t r = 0; r < least; r++) {
         uint64_t seed = scenario_replication_seed(runner->sweep, &runner->sweep->points[index], r);
         char key[DATABASE_KEY_SIZE];
         struct sweep_run *run;

@@ -228,15 +228,13 @@ static void end_with_error(struct sweep_runner *runner, uint64_t item,
     mark_ended(runner, item, state, result->signal, result->failure);
 }
 
-static void count_ended(struct sweep_runner *runner, uint64_t item, int64_t wall_ns)
+static void count_ended(struct sweep_runner *runner, uint64_t item)
 {
     const uint32_t index = experiment_item_cell(item);
     struct sweep_point_runs *point = &runner->points[index];
     struct sweep_run *run = run_of(runner, item);
 
     runner->ended++;
-    point->ended++;
-    point->wall_ns += wall_ns;
     runner->outcome->ran++;
     run->wanted = false;
     point->wanted--;
@@ -259,7 +257,7 @@ void sweep_record_end(struct sweep_runner *runner, uint64_t item,
     begin(runner);
     (result->ended ? end_with_record : end_with_error)(runner, item, result);
     if ((item & EXPERIMENT_REPEAT) == 0) {
-        count_ended(runner, item, result->wall_ns);
+        count_ended(runner, item);
     }
     sweep_record_commit_due(runner);
 }

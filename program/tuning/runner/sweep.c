@@ -42,10 +42,11 @@ static void tick(void *context, int64_t now_ns)
 {
     struct sweep_runner *runner = context;
 
+    (void)now_ns;
     // A run that takes long must not keep those that have ended from the file.
     sweep_record_commit_due(runner);
     (void)sweep_check(runner);
-    sweep_progress_say(runner, now_ns, false);
+    sweep_progress_report(runner);
 }
 
 static bool drain(void *context)
@@ -69,7 +70,7 @@ static bool make_runs(struct sweep_runner *runner)
         sweep_remark(runner, "skipped runs: %" PRIu64 ", because they were already tried %u times",
                      runner->exhausted, SWEEP_ATTEMPTS_MAX);
     }
-    runner->started_ns = runner->said_ns = pool_clock_ns();
+    runner->started_ns = pool_clock_ns();
     sweep_prepare_executor(runner, runner->options->workers);
     executor->next = next_item;
     executor->keep = keep;
@@ -85,9 +86,6 @@ static bool make_runs(struct sweep_runner *runner)
     }
     runner->outcome->drained |= result == POOL_DRAINED;
     sweep_record_commit(runner);
-    if (runner->ended > 0) {
-        sweep_progress_say(runner, pool_clock_ns(), true);
-    }
     return sweep_check(runner);
 }
 
@@ -121,25 +119,20 @@ static bool write_plan(struct sweep_runner *runner, const struct scenario_sweep 
                        const uint32_t *runs)
 {
     const struct sweep_options *given = runner->options;
-    bool *wanted = runs != NULL ? util_calloc((size_t)sweep->n_points + 1, sizeof(*wanted)) : NULL;
     const bool is_main = sweep == given->sweep;
     struct database_plan_options options = {.model = MODEL_VERSION,
                                             .shard = given->shard,
                                             .shards = given->shards,
-                                            .wanted = wanted,
+                                            .runs = runs,
                                             .command = is_main ? given->command : NULL,
                                             .arguments = is_main ? given->arguments : NULL};
 
-    for (uint32_t p = 0; runs != NULL && p < sweep->n_points; p++) {
-        wanted[p] = runs[p] > 0;
-    }
     sweep_queue_release(runner);
     database_plan_release(&runner->plan);
     runner->sweep = sweep;
     bool is_written = database_plan_write(&runner->plan, &runner->database, sweep, &options);
 
-    runner->plan.options.wanted = NULL;
-    free(wanted);
+    runner->plan.options.runs = NULL;
     if (is_written) {
         return true;
     }
@@ -344,19 +337,15 @@ bool sweep_run_all(const struct sweep_options *options, struct sweep_outcome *ou
     int64_t sweep_id = 0;
 
     memset(outcome, 0, sizeof(*outcome));
-    runner.step.total = sweep_count_sensitivities(options) +
-                        (sweep->replications.is_stepwise ? sweep_search_count_steps(sweep) : 1);
-    if (!sweep->replications.is_stepwise) {
-        sweep_progress_begin_step(&runner, "settings");
-    }
-    bool ok = open_database(&runner) && (!is_planned_first || plan_all(&runner, &sweep_id)) &&
-              (sweep->replications.is_stepwise ? sweep_search(&runner)
-                                               : sweep_run_one(&runner, sweep, NULL));
+    bool ok = open_database(&runner) && (!is_planned_first || plan_all(&runner, &sweep_id));
 
+    if (ok) {
+        sweep_progress_estimate(&runner);
+        ok = sweep_search(&runner);
+    }
     sweep_id = is_planned_first ? sweep_id : runner.plan.sweep_id;
     // After an interruption, this only counts the runs that are left.
     for (uint32_t i = 0; ok && i < sweep_count_sensitivities(options); i++) {
-        sweep_progress_begin_step(&runner, sweep->sensitivities[i].name + strlen(sweep->name) + 1);
         ok = sweep_run_one(&runner, &sweep->sensitivities[i], NULL);
     }
     ok = ok && deliver(&runner, sweep_id);

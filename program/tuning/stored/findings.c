@@ -44,6 +44,7 @@ static void store_files(struct sweep_findings *all, const struct grid *grid, con
 {
     struct run_findings *findings = &all->of_files;
     struct util_text accepted = {0};
+    struct util_text allowed = {0};
 
     name_causes(findings->accepted_causes, &accepted);
     DATABASE_QUERY(grid->queries,
@@ -57,7 +58,15 @@ static void store_files(struct sweep_findings *all, const struct grid *grid, con
                    findings->assumed_heap_bytes, util_text_string(&all->assumed_splits),
                    util_text_string(&findings->leftover_doubt),
                    util_text_string(&findings->row_doubts));
+    name_causes(all->allowed_causes, &allowed);
+    DATABASE_QUERY(grid->queries,
+                   "UPDATE sweep_advice SET content = json_set(content, '$.assumed_storage', ?,"
+                   " '$.allowed', ?) WHERE sweep_key = ? AND condition_label = ?"
+                   " AND kind = 'findings'",
+                   util_text_string(&all->assumed_storage), util_text_string(&allowed), grid->key,
+                   label);
     util_text_release(&accepted);
+    util_text_release(&allowed);
 }
 
 int sweep_findings_store(struct sweep_findings *findings, const struct grid *grid,
@@ -88,7 +97,8 @@ static bool read_files(struct sweep_findings *all, const struct grid *grid, cons
         " json_extract(content, '$.obstacle'), json_extract(content, '$.gap'),"
         " json_extract(content, '$.accepted'), json_extract(content, '$.assumed_heap_bytes'),"
         " json_extract(content, '$.assumed_splits'), json_extract(content, '$.leftover_doubt'),"
-        " json_extract(content, '$.row_doubts')"
+        " json_extract(content, '$.row_doubts'), json_extract(content, '$.assumed_storage'),"
+        " json_extract(content, '$.allowed')"
         " FROM sweep_advice WHERE sweep_key = ? AND condition_label = ? AND kind = 'findings'"
         " AND json_valid(content)",
         grid->key, label);
@@ -104,6 +114,8 @@ static bool read_files(struct sweep_findings *all, const struct grid *grid, cons
         sweep_add_stored_lines(&all->assumed_splits, database_column_text(s.statement, 6));
         sweep_add_stored_lines(&findings->leftover_doubt, database_column_text(s.statement, 7));
         sweep_add_stored_lines(&findings->row_doubts, database_column_text(s.statement, 8));
+        sweep_add_stored_lines(&all->assumed_storage, database_column_text(s.statement, 9));
+        all->allowed_causes = causes_named(database_column_text(s.statement, 10));
     }
     database_statement_release(&s);
     return is_found;
@@ -121,5 +133,6 @@ void sweep_findings_release(struct sweep_findings *findings)
 {
     run_findings_release(&findings->of_files);
     util_text_release(&findings->assumed_splits);
+    util_text_release(&findings->assumed_storage);
     run_judgement_release(&findings->expect);
 }

@@ -34,9 +34,9 @@ int original_read_fixes(const struct grid *grid, struct hazard_overrides *fixes)
     return read_origin(grid, "$.origin.fixes", fixes);
 }
 
-static void describe_job(const struct grid *grid, const char *name, struct util_text *text)
+static void describe_job(const struct grid *grid, const char *name, const char *arguments,
+                         struct util_text *text)
 {
-    const char *arguments = grid->points[0].job_arguments;
     if (arguments != NULL && arguments[0] != '\0') {
         util_text_format(text, "recoup %s ", name);
         util_shown(text, arguments);
@@ -67,7 +67,14 @@ static void describe_job(const struct grid *grid, const char *name, struct util_
 
 void original_command(const struct grid *grid, const char *name, struct util_text *text)
 {
-    describe_job(grid, name, text);
+    describe_job(grid, name, grid->points[0].job_arguments, text);
+    util_text_add(text, grid->accepts_duplicates ? " --accept SINK-TWICE" : "");
+}
+
+void original_plain_command(const struct grid *grid, const char *name, struct util_text *text)
+{
+    // Only such a sweep is sure to have one scenario and one configuration.
+    describe_job(grid, name, grid->is_advised ? NULL : grid->points[0].job_arguments, text);
     util_text_add(text, grid->accepts_duplicates ? " --accept SINK-TWICE" : "");
 }
 

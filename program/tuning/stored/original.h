@@ -11,6 +11,8 @@ void original_describe_change(const struct grid *grid, struct util_text *text);
 // Appends the command `recoup NAME` for the job of one condition, with its overrides and with what
 // the sweep accepted.
 void original_command(const struct grid *grid, const char *name, struct util_text *text);
+// The same for the job without any condition, unless an axis names its file.
+void original_plain_command(const struct grid *grid, const char *name, struct util_text *text);
 // Appends the overrides under the sweep's key `fixes`. Returns a SQLite code.
 int original_read_fixes(const struct grid *grid, struct hazard_overrides *fixes);
 

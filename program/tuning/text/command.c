@@ -84,6 +84,11 @@ static void describe_job_command(const struct selection *selection, struct util_
     const bool has_best = (t->gap == RANKING_NO_GAP || t->gap == RANKING_UNTESTED_FIXES) &&
                           !selection_has_failing_best(selection);
 
+    // None of the swept conditions is the job's own, and none was chosen.
+    if (t->gap == RANKING_NO_SETTINGS && !selection->grid->conditions[selection->shown].is_own) {
+        original_plain_command(t->grid, "advise", text);
+        return;
+    }
     original_command(t->grid, "advise", text);
     if (has_best || !t->grid->is_stepwise) {
         add_settings(t, "vary", !has_best, text);
@@ -103,6 +108,9 @@ void selection_describe_command(const struct selection *selection, struct util_t
     } else if (selection_has_advice(selection) || !grid->is_sweep || grid->is_hardened ||
                t->gap == RANKING_INCOMPLETE) {
         return;
+    } else if (selection->comparison.grid != NULL) {
+        original_command(t->grid, "advise", text);
+        add_settings(t, "set", false, text);
     } else if (can_continue(selection)) {
         util_text_add(text, "recoup advise ");
         util_shown(text, grid->arguments);
@@ -117,14 +125,17 @@ void selection_add_command(const struct selection *selection, struct document *d
 {
     const struct ranking *t = &selection->rankings[selection->shown];
     struct util_text command = {0};
-    const char *lead = t->gap == RANKING_EARLIER_RULE || t->gap == RANKING_CHANGED_JOB
-                           ? "For today's advice, run:"
-                       : selection_has_own_options(selection)
-                           ? "They have met only the sweep's failures. Once they are set, this "
-                             "command tries the other types, and prints any further fixes:"
-                       : selection_has_failing_best(selection)
-                           ? "This command prints the fixes:"
-                           : "For the options to paste, tested with all failure types, run:";
+    const char *lead =
+        t->gap == RANKING_EARLIER_RULE || t->gap == RANKING_CHANGED_JOB ? "For today's advice, run:"
+        : selection_has_own_options(selection)
+            ? "They have met only the sweep's failures. Once they are set, this "
+              "command tries the other types, and prints any further fixes:"
+        : selection->comparison.grid != NULL
+            ? (t->best != GRID_NONE ? "For fixes that could improve the best one, run:"
+                                    : "For the fixes that Recoup would choose, run:")
+        : selection_has_failing_best(selection)
+            ? "This command prints the fixes:"
+            : "For the options to paste, tested with all failure types, run:";
 
     selection_add_own_options(selection, document);
     selection_describe_command(selection, &command);

@@ -15,6 +15,7 @@
 
 #define OBJECT_STORE "An object store such as S3 keeps events only once their stage ends"
 #define NOTABLE_SHARE 0.25    // of the lost work
+#define BALANCES_MAX 4u
 #define BAD_RUNS GRID_METRICS // in place of a metric: the share of the runs that end badly
 
 static double mean_of(const struct grid_point *point, enum grid_metric metric)
@@ -153,10 +154,7 @@ static void describe_end(const struct selection *selection, const struct span *s
     } else if (span->metric == GRID_REQUESTS) {
         util_text_format(text, "%.0f", mean);
     } else {
-        const struct util_unit unit = sweep_find_unit(selection->grid, span->metric);
-
-        util_text_format(text, "%.*f %s", table_count_decimals(point, fabs(mean / unit.size)),
-                         mean / unit.size, unit.name);
+        sentence_add_mean(selection->grid, point, span->metric, true, text);
     }
     util_text_add(text, " with ");
     util_shown(text, grid_value(&span->grid->axes[span->axis], point->values[span->axis], words));
@@ -214,13 +212,23 @@ void selection_describe_effect(const struct selection *selection, struct util_te
     if (i > first && n_axes > 0) {
         util_text_format(text, "No swept value clearly changes the %s. ", effects[first].name);
     }
-    if (i < EFFECTS) {
-        util_shown(text, grid_axis_title(&span.grid->axes[span.axis]));
-        util_text_add(text, n_axes > 1 && i == first ? " has the largest effect: it changes "
-                                                     : " changes ");
-        describe_span(selection, &span, effects[i].name, text);
-        util_text_add(text, ". ");
+    if (i == EFFECTS) {
+        return;
     }
+    const struct grid_axis *axis = &span.grid->axes[span.axis];
+    const bool is_largest = n_axes > 1 && i == first;
+
+    // The ends of a setting's range say little. Its best value is compared with the current one.
+    if (!axis->is_condition && span.grid->fixed != GRID_NONE) {
+        util_shown(text, is_largest ? grid_axis_title(axis) : "");
+        util_text_add(text, is_largest ? " has the largest effect. " : "");
+        return;
+    }
+    util_text_add(text, selection->grid->has_fixes ? "With the fixes, " : "");
+    util_shown(text, grid_axis_title(axis));
+    util_text_add(text, is_largest ? " has the largest effect: it changes " : " changes ");
+    describe_span(selection, &span, effects[i].name, text);
+    util_text_add(text, ". ");
 }
 
 // --- the other axes, and the price of less lost work ---------------------------------------------
@@ -246,44 +254,62 @@ static void describe_other_axis(const struct selection *selection, uint32_t axis
     util_text_add(text, is_named[0] || is_named[1] ? ".\n" : "");
 }
 
-// The row of the tables that loses least, among those that only their cost has ruled out.
-static const struct grid_point *find_least_lost(const struct ranking *t)
+// In a stepwise sweep, a row has lost to the winner of its step.
+static uint32_t find_winner(const struct ranking *t, uint32_t point)
 {
-    const struct grid_point *least = &t->grid->points[t->best];
-
-    for (uint32_t i = 0; i < t->grid->n_points; i++) {
-        const struct grid_point *point = &t->grid->points[i];
-
-        if ((t->rows[i].step == CHOICE_COSTS_MORE || t->rows[i].step == CHOICE_EQUALLY_GOOD) &&
-            ranking_is_in_grid(t->grid, i) &&
-            mean_of(point, GRID_LOST_WORK) < mean_of(least, GRID_LOST_WORK)) {
-            least = point;
+    for (uint32_t a = 0; t->grid->is_stepwise && a < t->grid->n_axes; a++) {
+        if (t->winners[a] != GRID_NONE && t->centers[a] != point && is_on_line(t, a, point)) {
+            return t->winners[a];
         }
     }
-    return least;
+    return t->best;
 }
 
-static void describe_balance(const struct ranking *t, struct util_text *text)
+// Appends a line if a row loses less work than the one that has won. Returns whether it does.
+static bool describe_balance(const struct ranking *t, uint32_t index, struct util_text *text)
 {
-    const struct grid_point *best = &t->grid->points[t->best];
-    const struct grid_point *least = find_least_lost(t);
-    const struct claim gain = ranking_compare(best, least, GRID_LOST_WORK);
+    static const struct {
+        enum grid_metric metric;
+        const char *verb, *object;
+    } prices[] = {{GRID_BYTES, "writes", ""},
+                  {GRID_REQUESTS, "makes", " requests"},
+                  {GRID_DELAY, "has", " delay"}};
+    const struct grid_point *point = &t->grid->points[index];
+    const struct grid_point *best = &t->grid->points[find_winner(t, index)];
+    const struct claim gain = ranking_compare(best, point, GRID_LOST_WORK);
 
-    for (size_t i = 0; gain.state == CLAIM_BETTER && i < EFFECTS; i++) {
-        const struct claim cost =
-            effects[i].metric != BAD_RUNS && effects[i].metric != GRID_MAKESPAN
-                ? ranking_compare(best, least, effects[i].metric)
-                : claim_unknown();
+    if (gain.state == CLAIM_UNKNOWN || !(gain.change.value <= -1)) {
+        return false;
+    }
+    ranking_describe_values(t->grid, point, best, " ", text);
+    util_text_format(text, " saves %.0f%% of the lost work, but ", -gain.change.value);
+    for (size_t i = 0; i < sizeof(prices) / sizeof(prices[0]); i++) {
+        const struct claim price = ranking_compare(best, point, prices[i].metric);
 
-        if (cost.state == CLAIM_WORSE && isfinite(cost.change.value)) {
-            ranking_describe_values(t->grid, least, best, " ", text);
-            util_text_format(text,
-                             " loses %.0f%% less work than the best, but with %.0f%% more %s, "
-                             "it does not clearly cost less.",
-                             -gain.change.value, cost.change.value, effects[i].name);
-            return;
+        if (price.state == CLAIM_WORSE && isfinite(price.change.value)) {
+            util_text_format(text, "%s %.0f%% more%s.\n", prices[i].verb, price.change.value,
+                             prices[i].object);
+            return true;
         }
     }
+    util_text_add(text, gain.state == CLAIM_BETTER ? "is not clearly better overall.\n"
+                                                   : "that is no clear gain.\n");
+    return true;
+}
+
+static void add_balances(const struct ranking *t, struct document *document)
+{
+    struct util_text text = {0};
+
+    for (uint32_t i = 0, n = 0; i < t->grid->n_points && n < BALANCES_MAX; i++) {
+        const enum choice_step step = t->rows[i].step;
+
+        if (step != CHOICE_NOT_COMPARED && step != CHOICE_CHOSEN &&
+            !ranking_says_avoid(t->rows[i]) && ranking_is_in_grid(t->grid, i)) {
+            n += describe_balance(t, i, &text);
+        }
+    }
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Balance", &text);
 }
 
 void selection_add_other_effects(const struct selection *selection, struct document *document)
@@ -293,11 +319,11 @@ void selection_add_other_effects(const struct selection *selection, struct docum
     struct span largest;
     uint32_t n_axes = 0;
 
-    if (t->gap != RANKING_NO_GAP || t->grid->is_stepwise || t->best == GRID_NONE ||
+    if (t->gap != RANKING_NO_GAP || t->best == GRID_NONE || selection->comparison.grid != NULL ||
         find_largest(selection, &largest, &n_axes) == EFFECTS) {
         return;
     }
-    for (uint32_t a = 0; a < selection->grid->n_axes; a++) {
+    for (uint32_t a = 0; !t->grid->is_stepwise && a < selection->grid->n_axes; a++) {
         if (a != largest.axis &&
             (selection->grid->axes[a].is_condition || !ranking_is_varied(&t->grid->axes[a]) ||
              ranking_axis_effect(t, a) != AXIS_FLAT)) {
@@ -305,10 +331,10 @@ void selection_add_other_effects(const struct selection *selection, struct docum
         }
     }
     document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Effect", &text);
-    if (selection->n_with_runs == 1 && !t->terms.compares_durations) {
-        describe_balance(t, &text);
+    if (selection->n_with_runs == 1 && !t->terms.compares_durations &&
+        selection->objective == NULL) {
+        add_balances(t, document);
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Balance", &text);
 }
 
 // --- a flat setting ------------------------------------------------------------------------------
@@ -323,11 +349,13 @@ static bool is_flat(const struct ranking *t, uint32_t axis, enum grid_metric met
 
 enum axis_effect ranking_axis_effect(const struct ranking *t, uint32_t axis)
 {
-    const struct choice_cell center = ranking_count(&t->grid->points[t->centers[axis]]);
-
     for (uint32_t i = 0; i < t->grid->n_points; i++) {
         if (is_on_line(t, axis, i)) {
-            const struct choice_cell cell = ranking_count(&t->grid->points[i]);
+            const struct grid *paired = t->grid->points[i].has_fewer_runs && t->grid->first != NULL
+                                            ? t->grid->first
+                                            : t->grid;
+            const struct choice_cell center = ranking_count(&paired->points[t->centers[axis]]);
+            const struct choice_cell cell = ranking_count(&paired->points[i]);
 
             if (cell.failed != center.failed || cell.wrong != center.wrong) {
                 return AXIS_MATTERS;

@@ -17,7 +17,7 @@ static void describe_danger(const struct selection *selection, const struct grid
     struct sweep_findings findings;
 
     if (written->outcomes.bad > 0) {
-        util_text_add(text, " There, ");
+        util_text_add(text, " As written, ");
         run_outcomes_explain(&written->outcomes, text);
         util_text_char(text, '.');
     }
@@ -36,21 +36,14 @@ static void describe_danger(const struct selection *selection, const struct grid
     sweep_findings_release(&findings);
 }
 
-static bool writes_log(const struct grid_point *point)
-{
-    return point->all[GRID_BYTES].n > 0 && point->all[GRID_BYTES].mean > 0;
-}
-
 static void describe_fixes(const struct selection *selection, struct util_text *text)
 {
     const struct ranking *t = &selection->rankings[selection->shown];
     const struct grid_point *written = selection_unfixed_point(selection);
     const uint32_t n = selection->grid->n_fixed_rules;
 
-    util_text_format(text,
-                     "The rows have %" PRIu32 " fix%s for known issues of Flink. \"No fixes\" is "
-                     "the job as written.",
-                     n, n == 1 ? "" : "es");
+    util_text_format(text, "The rows have %" PRIu32 " fix%s for known issues of Flink.", n,
+                     n == 1 ? "" : "es");
     if (selection_has_advice(selection)) {
         util_text_add(text, " The advice tries all failure types, so it can have other fixes.");
     }
@@ -58,8 +51,8 @@ static void describe_fixes(const struct selection *selection, struct util_text *
         return;
     }
     describe_danger(selection, written, text);
-    if (t->gap == RANKING_NO_LOG && writes_log(written) &&
-        !writes_log(&t->grid->points[t->center])) {
+    if (t->gap == RANKING_NO_LOG && point_writes_log(written) &&
+        !point_writes_log(&t->grid->points[t->center])) {
         util_text_add(text, " The fixes disable job recovery; --fixes none keeps it.");
     }
 }

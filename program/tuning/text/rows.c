@@ -79,9 +79,10 @@ void ranking_describe_reason(const struct grid_point *point, struct ranking_row 
     }
 }
 
-const char *ranking_label(const struct ranking *t, uint32_t point)
+bool ranking_says_avoid(struct ranking_row row)
 {
-    return point == t->recommended ? "recommended" : point == t->best ? "best" : NULL;
+    return row.step == CHOICE_REJECTED ||
+           (row.step >= CHOICE_ADDS_WRONG_OUTPUT && choice_rules_out(row.step));
 }
 
 // --- values and changes --------------------------------------------------------------------------

@@ -41,6 +41,9 @@ static void describe_gap(const struct ranking *t, struct util_text *text)
     case RANKING_ALL_DROPPED:
         util_text_add(text, "every configuration is ruled out");
         break;
+    case RANKING_NO_BEST_FILE:
+        util_text_add(text, "each file is clearly worse than another in some condition");
+        break;
     case RANKING_ONE_MOMENT:
         util_text_format(text,
                          "every run fails %s, which can make the worst value look best; sweep "
@@ -76,27 +79,25 @@ void selection_describe_untuned(const struct selection *selection, struct util_t
     util_text_char(text, '.');
 }
 
-static const struct document_block *find_answer(const struct document *document)
-{
-    for (uint32_t i = 0; i < document->n_blocks; i++) {
-        if (document->blocks[i].kind == DOCUMENT_ANSWER) {
-            return &document->blocks[i];
-        }
-    }
-    return NULL;
-}
-
 bool selection_has_failing_best(const struct selection *selection)
 {
     const struct ranking *t = &selection->rankings[selection->shown];
 
     return t->fails_sweep && !t->grid->has_earlier_rule && !t->grid->has_fixes &&
-           t->grid->points[t->best].outcomes.bad > 0;
+           selection->comparison.grid == NULL && t->grid->points[t->best].outcomes.bad > 0;
+}
+
+static bool has_compared_files(const struct selection *selection)
+{
+    const enum ranking_gap gap = selection->rankings[selection->shown].gap;
+
+    return selection->comparison.grid != NULL &&
+           (gap == RANKING_NO_GAP || gap == RANKING_NO_BEST_FILE);
 }
 
 bool selection_opens_with_rows(const struct selection *selection)
 {
-    return !selection_has_advice(selection) ||
+    return !selection_has_advice(selection) || has_compared_files(selection) ||
            (!selection->grid->is_stepwise &&
             selection->rankings[selection->shown].gap == RANKING_NO_GAP);
 }
@@ -104,13 +105,9 @@ bool selection_opens_with_rows(const struct selection *selection)
 void selection_describe_answer(const struct selection *selection, struct util_text *text)
 {
     const struct ranking *t = &selection->rankings[selection->shown];
-    const struct document_block *advised = find_answer(&selection->advice.screen);
 
-    if (advised != NULL) {
-        const char *end = strstr(advised->text, ". ");
-
-        util_text_bytes(text, advised->text,
-                        end != NULL ? (size_t)(end + 1 - advised->text) : strlen(advised->text));
+    if (has_compared_files(selection)) {
+        comparison_describe_best(&selection->comparison, text);
     } else if (selection_has_failing_best(selection)) {
         util_text_add(text, "Fix the failures before you tune: in the best configuration, ");
         run_outcomes_explain(&t->grid->points[t->best].outcomes, text);
@@ -125,20 +122,6 @@ void selection_describe_answer(const struct selection *selection, struct util_te
         grid_describe(t->grid->points, NULL, text);
     } else {
         selection_describe_best(selection, text);
-    }
-}
-
-void selection_describe_advised_effect(const struct selection *selection, struct util_text *text)
-{
-    const struct document_block *advised = find_answer(&selection->advice.screen);
-    const char *end = advised != NULL ? strstr(advised->text, ". ") : NULL;
-
-    while (end != NULL) {
-        const char *start = end + 2;
-
-        end = strstr(start, ". ");
-        util_text_bytes(text, start, end != NULL ? (size_t)(end + 1 - start) : strlen(start));
-        util_text_char(text, '\n');
     }
 }
 
@@ -194,7 +177,9 @@ static void add_answer(const struct selection *selection, struct document *docum
     const struct ranking *t = &selection->rankings[selection->shown];
     struct util_text text = {0};
 
+    selection_describe_fixes(selection, &text);
     if (t->gap == RANKING_NO_GAP && !selection_has_failing_best(selection)) {
+        selection_describe_failing_value(selection, &text);
         selection_describe_effect(selection, &text);
     }
     selection_describe_answer(selection, &text);
@@ -208,6 +193,7 @@ static void add_answer(const struct selection *selection, struct document *docum
     } else if (t->gap == RANKING_EARLIER_RULE && t->best != GRID_NONE) {
         util_text_add(&text, " The configuration that it chose is marked as best.");
     }
+    selection_describe_assumptions(selection, &text);
     document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
     if (t->gap == RANKING_NO_SETTINGS) {
         add_worst_condition(selection->grid, document);
@@ -221,9 +207,12 @@ static void add_varied_answer(const struct selection *selection, struct document
     const struct ranking *t = &selection->rankings[selection->shown];
     struct util_text text = {0};
 
+    selection_describe_fixes(selection, &text);
+    selection_describe_failing_value(selection, &text);
     selection_describe_effect(selection, &text);
     selection_describe_best(selection, &text);
     selection_describe_best_gain(selection, &text);
+    selection_describe_assumptions(selection, &text);
     if (t->recommended != t->best && t->status == RANKING_CHANGE) {
         util_text_add(&text, " The advice below tries every failure type, and has other "
                              "options than that configuration.");
@@ -232,6 +221,24 @@ static void add_varied_answer(const struct selection *selection, struct document
     }
     document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
     add_bad_runs(t, document);
+}
+
+static void add_compared_answer(const struct selection *selection, struct document *document)
+{
+    const struct run_judgement *result = &selection->result;
+    const bool has_best = selection->comparison.best != GRID_NONE;
+    struct util_text text = {0};
+
+    comparison_describe_best(&selection->comparison, &text);
+    comparison_describe_reasons(&selection->comparison, &text);
+    selection_describe_assumptions(selection, &text);
+    document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
+    if (has_best && !selection_has_advice(selection) &&
+        run_judgement_verdict(result) == UTIL_FAIL) {
+        util_text_format(&text, "Even the best one does not pass: %s.",
+                         run_judgement_first(result, RUN_REASON));
+        document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+    }
 }
 
 // --- notes ---------------------------------------------------------------------------------------
@@ -292,9 +299,16 @@ static void add_common(const struct selection *selection, struct document *docum
     if (selection->common == GRID_NONE) {
         return;
     }
-    util_text_add(&text, "One setting for all conditions has ");
+    util_text_add(&text, grid->has_earlier_rule
+                             ? "The setting that the earlier release chose for all conditions has "
+                             : "One setting for all conditions has ");
     ranking_describe_values(selection->pooled, &selection->pooled->points[selection->common], NULL,
                             " ", &text);
+    if (grid->has_earlier_rule) {
+        util_text_char(&text, '.');
+        document_add(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, NULL, &text);
+        return;
+    }
     util_text_add(&text, ". For its results, run:");
     document_add(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, NULL, &text);
     util_text_add(&text, "recoup recommend ");
@@ -346,10 +360,25 @@ static void add_notes(const struct selection *selection, struct document *docume
                  "Faults", &text);
 }
 
+static bool has_all_failure_types(const struct selection *selection)
+{
+    unsigned missing = 0;
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        missing |= scenario_failure_info(type)->action != NULL ? 1u << type : 0;
+    }
+    for (uint32_t c = 0; c < selection->grid->n_conditions; c++) {
+        const struct grid_setup *setup = &selection->rankings[c].setup;
+
+        missing &= setup->adds_failure ? ~(1u << setup->failure) : ~0u;
+    }
+    return missing == 0;
+}
+
 // The verdict on an advice covers all failure types.
 static void describe_coverage(const struct selection *selection, struct util_text *text)
 {
-    if (selection->advice.screen.n_blocks == 0) {
+    if (selection->advice.screen.n_blocks == 0 && !has_all_failure_types(selection)) {
         const struct ranking *t = &selection->rankings[selection->shown];
         const uint32_t n_runs = t->grid->points[t->center].n_runs;
 
@@ -370,7 +399,8 @@ static const char *describe_pass(const struct selection *selection)
     if (selection->advice.screen.n_blocks == 0) {
         return selection->rankings[selection->shown].best != GRID_NONE
                    ? "The best configuration passes."
-                   : "Every configuration passes.";
+               : selection->grid->has_fixes ? "Every configuration with the fixes passes."
+                                            : "Every configuration passes.";
     }
     if (selection->grid->has_earlier_rule) {
         return selection->advice.status == RANKING_NONE
@@ -403,6 +433,10 @@ static void add_result(const struct selection *selection, struct document *docum
         describe_coverage(selection, &text);
     } else if (run_judgement_verdict(result) == UTIL_CANNOT_TELL) {
         util_text_format(&text, "Cannot tell: %s.", run_judgement_first(result, RUN_DOUBT));
+    } else if (selection->blames_fixes) {
+        util_text_format(&text, "Pass, because only the sweep's fixes cause this: %s.",
+                         run_judgement_first(result, RUN_WARNING));
+        describe_coverage(selection, &text);
     } else {
         util_text_add(&text, describe_pass(selection));
         describe_coverage(selection, &text);
@@ -419,7 +453,11 @@ static void add_result(const struct selection *selection, struct document *docum
 
 static void add_comparisons(const struct selection *selection, struct document *document)
 {
-    selection_add_tables(selection, document);
+    if (selection->comparison.grid != NULL) {
+        comparison_add_tables(&selection->comparison, document);
+    } else {
+        selection_add_tables(selection, document);
+    }
     add_notes(selection, document);
     selection_add_timeouts(selection, document);
 }
@@ -438,7 +476,9 @@ static uint32_t count_leading(const struct selection *selection)
 
 static void add_opening(const struct selection *selection, struct document *document)
 {
-    if (!selection_has_advice(selection)) {
+    if (has_compared_files(selection)) {
+        add_compared_answer(selection, document);
+    } else if (!selection_has_advice(selection)) {
         add_answer(selection, document);
     } else if (selection_opens_with_rows(selection)) {
         add_varied_answer(selection, document);

@@ -30,6 +30,7 @@ struct table {
     bool has_durations; // in place of the delay
     bool has_faults;
     bool has_wrong, has_change, is_verbose;
+    bool is_brief;     // a change has no interval, for lack of room
     uint32_t section;  // the only axis that the present rows show; or GRID_NONE
     uint32_t baseline; // the point with which they are compared; or GRID_NONE
     struct util_text text;
@@ -114,7 +115,9 @@ static bool has_io(const struct table *table)
 static void add_headings(struct table *table)
 {
     struct util_text *text = &table->text;
-    const char *change = table->has_change ? TAB "Change" UNIT "95% CI" : "";
+    const char *change = !table->has_change ? ""
+                         : table->is_brief  ? TAB "Change"
+                                            : TAB "Change" UNIT "95% CI";
 
     util_text_format(text, TAB "Failed%s", table->has_wrong ? TAB "Wrong" UNIT "output" : "");
     if (table->has_durations) {
@@ -134,19 +137,22 @@ static void add_headings(struct table *table)
     util_text_add(text, table->is_verbose && table->t != NULL ? TAB "Verdict\n" : "\n");
 }
 
-// Whether a fix has changed a value that the row with the fixes shows.
-static bool shows_fix(const struct table *table)
+// Whether a row has the values of the job as written, in the settings that it shows.
+static bool has_current_values(const struct table *table, uint32_t index)
 {
     const struct grid *grid = table->grid;
 
-    for (uint32_t a = 0; grid->current != GRID_NONE && a < grid->n_axes; a++) {
-        if (ranking_is_varied(&grid->axes[a]) &&
+    if (table->t == NULL || grid->current == GRID_NONE) {
+        return index == grid->fixed;
+    }
+    for (uint32_t a = 0; a < grid->n_axes; a++) {
+        if (!ranking_is_given(&grid->axes[a]) &&
             (table->section == GRID_NONE || table->section == a) &&
-            grid->points[grid->fixed].values[a] != grid->points[grid->current].values[a]) {
-            return true;
+            grid->points[index].values[a] != grid->points[grid->current].values[a]) {
+            return false;
         }
     }
-    return false;
+    return ranking_is_in_grid(grid, index);
 }
 
 // A later step compares the winner of a section with other rows than those beside it.
@@ -161,21 +167,35 @@ static struct ranking_row row_in_section(const struct table *table, uint32_t ind
     return row;
 }
 
-static const char *find_mark(const struct table *table, uint32_t index)
+// What the choice says of a row, or NULL.
+static const char *find_verdict(const struct table *table, uint32_t index)
 {
-    const struct grid *grid = table->grid;
-    const char *label = table->t != NULL ? ranking_label(table->t, index) : NULL;
-
-    if (label != NULL || index == grid->current) {
-        return label != NULL ? label : "current";
+    if (table->t != NULL && index == table->t->best) {
+        return "best";
     }
-    if (table->t != NULL && choice_rules_out(row_in_section(table, index).step)) {
+    if (table->t != NULL && ranking_says_avoid(row_in_section(table, index))) {
         return "avoid";
     }
-    if (index == table->baseline) {
-        return shows_fix(table) ? "untuned" : "unchanged";
+    return NULL;
+}
+
+// A screen has room for one label beside the values. The column of the change takes a second.
+static const char *find_mark(const struct table *table, uint32_t index)
+{
+    const bool has_verdict = find_verdict(table, index) != NULL;
+
+    if (!has_current_values(table, index)) {
+        return has_verdict                                      ? find_verdict(table, index)
+               : grid_misses_bound(&table->grid->points[index]) ? "misses bound"
+                                                                : NULL;
     }
-    return grid_misses_bound(&grid->points[index]) ? "misses bound" : NULL;
+    if (!has_verdict) {
+        return "current";
+    }
+    if (table->has_change && index == table->baseline) {
+        return find_verdict(table, index);
+    }
+    return index == table->t->best ? "current, best" : "current, avoid";
 }
 
 static void add_costs(struct table *table, uint32_t index)
@@ -190,9 +210,12 @@ static void add_costs(struct table *table, uint32_t index)
             ranking_compare(&table->grid->points[table->baseline], point, first);
 
         util_text_add(text, TAB);
-        ranking_describe_change(&change, false, text);
+        ranking_describe_change(&change, table->is_brief, text);
     } else if (table->has_change) {
-        util_text_add(text, TAB "-");
+        const bool lacks_label = index == table->baseline && has_current_values(table, index) &&
+                                 find_verdict(table, index) != NULL;
+
+        util_text_add(text, lacks_label ? TAB "current" : TAB "-");
     }
     if (!table->has_durations) {
         table_add_mean(point, GRID_DELAY, table->delay, text);
@@ -219,6 +242,9 @@ static void add_results(struct table *table, uint32_t index)
     util_text_format(text, TAB "%" PRIu32 "/%" PRIu32, cell.failed, cell.runs);
     if (table->has_wrong) {
         util_text_format(text, TAB "%" PRIu32, cell.wrong);
+    }
+    if (table->has_wrong && table->grid->first != NULL) {
+        util_text_format(text, "/%" PRIu32, cell.runs);
     }
     add_costs(table, index);
     if (has_io(table)) {
@@ -306,6 +332,15 @@ static bool has_lower_values(const void *a, const void *b, const void *context)
     return false;
 }
 
+// Appends the row of a condition's job as written, if that differs from the row with the fixes.
+static void add_written(struct table *table, const struct grid *part, const char *name)
+{
+    if (part->current != GRID_NONE && !ranking_is_in_grid(part, part->current)) {
+        util_text_add(&table->text, name);
+        add_results(table, grid_point_index(table->grid, part->points[part->current].id));
+    }
+}
+
 // Lists all points or, of more than `rows_max`, those with the least lost work and the marked ones.
 // Returns the number of the others.
 static uint32_t add_points(struct table *table, uint32_t rows_max)
@@ -333,6 +368,10 @@ static uint32_t add_points(struct table *table, uint32_t rows_max)
         if (n <= rows_max || i < (table->is_verbose ? rows_max : SAMPLE_ROWS) || is_marked) {
             add_values(table, &grid->points[order[i]]);
             add_results(table, order[i]);
+            if (table->t == NULL) {
+                add_written(table, grid->conditions[grid->points[order[i]].condition].grid,
+                            "  as written");
+            }
         } else {
             n_omitted++;
         }
@@ -407,6 +446,20 @@ static void describe_others(const struct table *table, uint32_t axis, struct uti
     util_text_release(&others);
 }
 
+// Without current values, the rows are compared with the one that the answer names.
+static uint32_t find_table_baseline(const struct table *table)
+{
+    const struct selection *selection = table->selection;
+    const struct grid *grid = table->grid;
+
+    if (grid->fixed != GRID_NONE || grid->n_points < 2 || !grid->common_seeds) {
+        return grid->fixed;
+    }
+    return table->t != NULL ? table->t->center
+                            : grid->conditions[selection->shown]
+                                  .points[selection->rankings[selection->shown].center];
+}
+
 static void add_section(struct table *table, uint32_t axis, const uint32_t *line, uint32_t n)
 {
     const struct grid *grid = table->grid;
@@ -425,7 +478,7 @@ static void add_section(struct table *table, uint32_t axis, const uint32_t *line
         add_results(table, line[i]);
     }
     table->section = GRID_NONE;
-    table->baseline = grid->fixed;
+    table->baseline = find_table_baseline(table);
 }
 
 // Lists a section for each setting, and appends to `others` what else their rows have. Returns
@@ -482,6 +535,55 @@ static void add_long_heading(struct table *table, enum document_length from,
     }
 }
 
+static void explain_baseline(const struct table *table, struct util_text *text)
+{
+    const struct grid *grid = table->grid;
+    const struct grid_point *baseline = &grid->points[table->baseline];
+
+    util_text_add(text, " Each change is against ");
+    if (table->t == NULL) {
+        util_shown(text, grid->conditions[baseline->condition].label);
+    } else if (table->baseline != grid->fixed) {
+        ranking_describe_values(grid, baseline, NULL, " ", text);
+    } else {
+        ranking_describe_values(grid, baseline, &grid->points[grid->current], " ", text);
+        util_text_add(text, ", which the fixes set");
+    }
+    util_text_char(text, '.');
+}
+
+// `others` has sentences on what else the rows of the sections have.
+static void explain_rows(const struct table *table, struct util_text *others,
+                         enum document_length from, struct document *document)
+{
+    const struct grid *grid = table->grid;
+    struct util_text text = {0};
+    bool has_fewer = false;
+
+    if (table->has_change && !has_current_values(table, table->baseline) && has_sections(table) &&
+        grid->fixed != GRID_NONE) {
+        util_text_add(&text, " Each change is against the setting's value with the fixes.");
+    } else if (table->has_change && !has_current_values(table, table->baseline)) {
+        explain_baseline(table, &text);
+    } else if (others->size > 0) {
+        util_text_add(&text, " Each change is against the setting's current value.");
+    }
+    util_text_add(&text, util_text_string(others));
+    for (uint32_t i = 0; i < grid->n_points; i++) {
+        has_fewer |= grid->points[i].has_fewer_runs;
+    }
+    if (has_fewer && !selection_is_incomplete(table->selection)) {
+        util_text_format(&text,
+                         " Values that could not win have only %" PRIu32 " runs. Their means are "
+                         "scaled to match the other rows.",
+                         grid->least_runs);
+    }
+    if (text.size > 0) {
+        document_format(document, DOCUMENT_TEXT, from, "%s", util_text_string(&text) + 1);
+    }
+    util_text_release(&text);
+}
+
 static void add_table(struct table *table, enum document_length from, enum document_length to,
                       struct document *document)
 {
@@ -492,18 +594,15 @@ static void add_table(struct table *table, enum document_length from, enum docum
     char alignment[16] = "l";
 
     table->is_verbose = from == DOCUMENT_VERBOSE;
-    table->baseline = grid->fixed;
-    // A screen has room for the change unless it has the wrong output, or many values in a row.
-    const bool is_wide = table->has_wrong || (!has_sections(table) && count_columns(table) > 2);
-
-    table->has_change = grid->fixed != GRID_NONE && (table->is_verbose || !is_wide);
+    table->baseline = find_table_baseline(table);
+    table->has_change = table->baseline != GRID_NONE;
+    table->is_brief = !table->is_verbose &&
+                      (table->has_wrong || (!has_sections(table) && count_columns(table) > 1));
     if (!has_sections(table) || !add_sections(table, &others)) {
         n_omitted = add_points(table, table->is_verbose ? VERBOSE_ROWS_MAX : GRID_ROWS_MAX);
     }
-    if (grid->current != GRID_NONE && grid->points[grid->current].n_runs > 0 &&
-        !ranking_is_in_grid(grid, grid->current)) {
-        util_text_add(&table->text, "No fixes,");
-        add_results(table, grid->current);
+    if (table->t != NULL) {
+        add_written(table, grid, "As written");
     }
     add_long_heading(table, from, document);
     size_t n = 1;
@@ -515,12 +614,7 @@ static void add_table(struct table *table, enum document_length from, enum docum
     alignment[n] = '\0';
     alignment[n - 1] = table->is_verbose && table->t != NULL ? 'l' : 'r';
     document_add(document, DOCUMENT_TABLE, from, alignment, &table->text);
-    if (others.size > 0) {
-        document_format(document, DOCUMENT_TEXT, from, "%s%s",
-                        table->has_change ? "Each change is against the setting's current value."
-                                          : "Each section varies one setting.",
-                        util_text_string(&others));
-    }
+    explain_rows(table, &others, from, document);
     util_text_release(&others);
     if (n_omitted > 0) {
         document_format(document, DOCUMENT_TEXT, from,
@@ -616,7 +710,9 @@ static void add_objections(const struct ranking *t, enum document_length from,
             k++;
         }
         // The values of a point without the fixes are not what rules it out.
-        if (k < n || !choice_rules_out(t->rows[i].step) || !ranking_is_in_grid(grid, i) ||
+        // The column of the change shows why harmful tuning has lost.
+        if (k < n || !choice_rules_out(t->rows[i].step) ||
+            t->rows[i].step == CHOICE_HARMFUL_TUNING || !ranking_is_in_grid(grid, i) ||
             !is_nearest(t, i)) {
             continue;
         }
@@ -624,7 +720,7 @@ static void add_objections(const struct ranking *t, enum document_length from,
         const struct grid_point *center = &grid->points[t->center];
 
         for (uint32_t a = 0; a < grid->n_axes; a++) {
-            center = ranking_is_in_table(t, a, i) && t->centers[a] != i
+            center = ranking_is_in_table(t, a, i) && t->centers[a] != i && t->winners[a] != i
                          ? &grid->points[t->centers[a]]
                          : center;
         }
@@ -633,7 +729,8 @@ static void add_objections(const struct ranking *t, enum document_length from,
         ranking_describe_reason(&grid->points[i], t->rows[i], &text);
         util_text_char(&text, '.');
         named[n++] = i;
-        document_add(document, DOCUMENT_NOTE, from, "Avoid", &text);
+        document_add(document, DOCUMENT_NOTE, from,
+                     ranking_says_avoid(t->rows[i]) ? "Avoid" : "Note", &text);
     }
 }
 
@@ -685,18 +782,13 @@ static void add_tables(const struct selection *selection, const struct ranking *
 
 // --- conditions ----------------------------------------------------------------------------------
 
-static void add_condition(struct table *table, const struct ranking *t, const char *label)
+static void add_condition_results(struct table *table, const struct ranking *t, uint32_t index)
 {
-    const struct grid_point *point = &t->grid->points[t->center];
+    const struct grid_point *point = &t->grid->points[index];
     const struct choice_cell cell = ranking_count(point);
-    const struct claim change = ranking_lost_change(t->grid, t->center);
+    const struct claim change = ranking_lost_change(t->grid, index);
     struct util_text *text = &table->text;
 
-    util_shown(text, label);
-    util_text_add(text, t->best != GRID_NONE ? TAB : TAB "none");
-    if (t->best != GRID_NONE) {
-        ranking_describe_values(t->grid, point, NULL, " ", text);
-    }
     util_text_format(text, TAB "%" PRIu32 "/%" PRIu32, cell.failed, cell.runs);
     if (table->has_wrong) {
         util_text_format(text, TAB "%" PRIu32, cell.wrong);
@@ -712,6 +804,29 @@ static void add_condition(struct table *table, const struct ranking *t, const ch
     util_text_char(text, '\n');
 }
 
+static void add_condition(struct table *table, const struct ranking *t, const char *label)
+{
+    const struct grid *grid = t->grid;
+    struct util_text *text = &table->text;
+
+    util_shown(text, label);
+    util_text_add(text, t->best != GRID_NONE ? TAB : TAB "none");
+    if (t->best != GRID_NONE) {
+        ranking_describe_values(
+            grid, &grid->points[t->center],
+            grid->is_stepwise && grid->fixed != GRID_NONE ? &grid->points[grid->fixed] : NULL, " ",
+            text);
+        util_text_add(text, grid->is_stepwise && t->best == grid->fixed ? "current" : "");
+    }
+    add_condition_results(table, t, t->center);
+    // With few conditions, each has this row in its own table.
+    if (table->has_change && grid->current != GRID_NONE &&
+        !ranking_is_in_grid(grid, grid->current)) {
+        util_text_add(text, TAB "as written");
+        add_condition_results(table, t, grid->current);
+    }
+}
+
 // The change by the best setting would seem to compare the conditions, so it is left to their own
 // tables if those are shown.
 static void add_summary(const struct selection *selection, struct document *document)
@@ -725,6 +840,8 @@ static void add_summary(const struct selection *selection, struct document *docu
 
         table.has_wrong |= selection_has_runs(selection, c) &&
                            ranking_count(&t->grid->points[t->center]).wrong > 0;
+        table.has_wrong |= table.has_change && t->grid->current != GRID_NONE &&
+                           ranking_count(&t->grid->points[t->grid->current]).wrong > 0;
     }
     util_text_format(&table.text,
                      "Condition" TAB "Best setting" TAB "Failed%s" TAB "Lost" UNIT "%s%s" TAB

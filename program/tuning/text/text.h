@@ -17,10 +17,8 @@ void selection_document(const struct selection *selection, struct document *docu
 uint32_t selection_report_document(const struct selection *selection, struct document *document);
 // Appends the part between the answer and the options: the warnings, the tables and the notes.
 void selection_add_evidence(const struct selection *selection, struct document *document);
-// Appends the first sentence of the screen.
+// Appends a sentence on the result of the sweep's own rows, whatever its stored advice says.
 void selection_describe_answer(const struct selection *selection, struct util_text *text);
-// Appends a line for each sentence that follows it in stored advice.
-void selection_describe_advised_effect(const struct selection *selection, struct util_text *text);
 // Appends a sentence on why the shown condition has no best row to take.
 void selection_describe_untuned(const struct selection *selection, struct util_text *text);
 // Appends a sentence if the runs come from an earlier model, other sources or other files.
@@ -29,6 +27,50 @@ void selection_describe_staleness(const struct grid *grid, struct util_text *tex
 bool selection_opens_with_rows(const struct selection *selection);
 // Whether a sweep file without fixes could only choose between rows that fail, as the job does.
 bool selection_has_failing_best(const struct selection *selection);
+
+// --- the first paragraph (opening.c) -------------------------------------------------------------
+
+// Appends what the fixes change in the job as written, followed by a space, if they change it.
+void selection_describe_fixes(const struct selection *selection, struct util_text *text);
+// The same for a swept value that fails clearly more runs than the best one.
+void selection_describe_failing_value(const struct selection *selection, struct util_text *text);
+// Appends sentences on the job recovery and the storage that the rows assume, each after a space.
+void selection_describe_assumptions(const struct selection *selection, struct util_text *text);
+// Whether the runs of a point write an event log.
+bool point_writes_log(const struct grid_point *point);
+// Joins some lines with commas and "and", and releases them.
+void sentence_add_clauses(struct util_text *lines, struct util_text *text);
+// Appends the mean of a point's lost work, delay or duration, in the unit of the sweep's tables.
+void sentence_add_mean(const struct grid *whole, const struct grid_point *point,
+                       enum grid_metric metric, bool has_unit, struct util_text *text);
+
+// --- the comparison of files (comparison.c) ------------------------------------------------------
+
+// The measures that it shows, which are the first of enum rating_measure.
+#define COMPARISON_MEASURES (RATING_DELAY + 1)
+
+// Appends the sentence on whether one file is best.
+void comparison_describe_best(const struct comparison *comparison, struct util_text *text);
+// Appends the sentences that give its reasons, each after a space.
+void comparison_describe_reasons(const struct comparison *comparison, struct util_text *text);
+// Appends its tables.
+void comparison_add_tables(const struct comparison *comparison, struct document *document);
+// The file in a column. The base comes first.
+uint32_t comparison_file_at(const struct comparison *comparison, uint32_t column);
+// Append the heading of a file's column, of a case's row and of a measure.
+void comparison_name_file(const struct comparison *comparison, uint32_t file,
+                          struct util_text *text);
+void comparison_name_case(const struct comparison *comparison, uint32_t in_case,
+                          struct util_text *text);
+void comparison_name_measure(const struct comparison *comparison, enum rating_measure measure,
+                             struct util_text *text);
+// Whether any run has the measure. No other is shown.
+bool comparison_has_measure(const struct comparison *comparison, enum rating_measure measure);
+// Appends a figure with its mark, as in "12/40 !". Returns the share or the mean that it shows.
+double comparison_describe_cell(const struct comparison *comparison, uint32_t in_case,
+                                uint32_t file, enum rating_measure measure, struct util_text *text);
+// Appends the sentence that explains the marks.
+void comparison_explain_marks(const struct comparison *comparison, struct util_text *text);
 
 // --- the next command (command.c) ----------------------------------------------------------------
 
@@ -61,7 +103,7 @@ void ranking_describe_object_store(const struct ranking *ranking, struct util_te
 
 // Appends a sentence with the values of the best row, which must exist, or of each condition's.
 void selection_describe_best(const struct selection *selection, struct util_text *text);
-// Appends a space and a sentence on what that row gains, unless it is the unchanged one.
+// Appends a space and a sentence on what that row gains, unless it has the current values.
 void selection_describe_best_gain(const struct selection *selection, struct util_text *text);
 // Appends sentences on the conditions with the least and the most lost work. Returns false, and
 // appends nothing, if fewer than two have runs.
@@ -98,8 +140,8 @@ const char *ranking_verdict_name(struct ranking_row row, bool is_recommended);
 // Appends the reason for it, as a clause.
 void ranking_describe_reason(const struct grid_point *point, struct ranking_row row,
                              struct util_text *text);
-// "recommended" or "best" if the point of a condition is that; otherwise NULL.
-const char *ranking_label(const struct ranking *ranking, uint32_t point);
+// Whether a rule, failed runs or wrong output rule a row out. Other rows have only lost on cost.
+bool ranking_says_avoid(struct ranking_row row);
 // Appends the varied settings in which a point differs from `from`, which may be NULL, as in
 // "min-pause to 10 s and flush-interval to 1 s". `relation` is " to " there.
 void ranking_describe_values(const struct grid *grid, const struct grid_point *point,
@@ -155,8 +197,8 @@ void selection_row_json(const struct selection *selection, uint32_t point, struc
 void selection_result_json(const struct selection *selection, struct util_json *json);
 // Writes the screen as the members of an object; see docs/results.md. An objective writes "best".
 void selection_members_json(const struct selection *selection, struct util_json *json);
-// Appends the notes on the axes that the answer does not name, and on why the row that loses least
-// is not the best.
+// Appends the notes on the axes that the answer does not name, and on why the rows that lose less
+// are not the best.
 void selection_add_other_effects(const struct selection *selection, struct document *document);
 // Appends a note if the storage of some condition explains its lost work.
 void selection_explain_conditions(const struct selection *selection, struct document *document);

@@ -280,7 +280,7 @@ expect: {lost-work: {at-most: 1 s}}
                             user.json('run', job[0])['fingerprint'])
         self.assertIn('--config flink.yaml', prose(user.run('curve', *job, '--points', 2).stdout))
         self.assertIn('REPORT-RACE', user.run('advise', *job, '--runs', 2, '--no-tune').stdout)
-        self.assertIn('recommended', user.run('sweep', *job, *FEW, '--runs', 10).stdout)
+        self.assertIn(' min best ', user.run('sweep', *job, *FEW, '--runs', 10).stdout)
         self.assertTrue((user.folder / 'nightly-etl.db').exists())
 
     def test_invalid_input(self):

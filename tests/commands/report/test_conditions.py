@@ -110,7 +110,7 @@ class Conditions(unittest.TestCase):
     def test_each_condition_has_its_own_marks_and_front(self):
         path = self.sizes()
         self.assertEqual([row[0] for row in rows_of(self.page(path))],
-                         ['0 s recommended', '30 s', '3 min current'] * 3)
+                         ['0 s best', '30 s', '3 min current'] * 3)
         points = json.loads(self.call('report', path, '--format', 'json'))['points']
         self.assertEqual([point['front'] for point in points], [True] * 9)
 

@@ -259,7 +259,7 @@ class Report(unittest.TestCase):
         _, text = self.page(path)
         for (lost, size), row in zip(sorted(means), rows_of(text), strict=True):
             self.assertAlmostEqual(float(row[2]), lost / 1e9, delta=0.051)
-            self.assertAlmostEqual(float(row[4].removesuffix(' KiB')), size / 1024, delta=0.51)
+            self.assertAlmostEqual(float(row[5].removesuffix(' KiB')), size / 1024, delta=0.51)
 
     def test_hostile_names(self):
         path = self.grown('hostile.db', 12, 3, ('min-pause', 'flush-interval'), about=HOSTILE,
@@ -337,7 +337,7 @@ class Report(unittest.TestCase):
         self.assertIn('Recoup report ' + screen.split('. ')[0], words)
         self.assert_agrees_with_recommend(path)
         chart = self.call('report', path, '--figure', 'pareto').stdout.decode()
-        self.assertRegex(chart, 'Current, without fixes: [^<]*min-pause=3 min')
+        self.assertRegex(chart, 'As written: [^<]*min-pause=3 min')
         self.assertIn('Recommended, with fixes: ', chart)
         self.assertIn('>ruled out: lacks the fixes<', chart)
         self.assertNotRegex(text, r'heading"[^>]*>fixes<')
@@ -368,9 +368,9 @@ class Report(unittest.TestCase):
         self.call('sweep', f'{self.source}/docs/examples/daily.yaml', '--runs=10', '--db=steps.db')
         screen = self.call('recommend', 'steps.db', '--verbose').stdout.decode()
         # The buffer is chosen before the pause, whose step then finds a cheaper row.
-        self.assertRegex(screen, r'(?m)^  3 min unchanged .* costs-more$')
+        self.assertRegex(screen, r'(?m)^  3 min current .* costs-more$')
         self.assertRegex(screen,
-                         r'(?m)^buffer-size\n.*\n  1 mb unchanged .* best\n.* equally-good$')
+                         r'(?m)^buffer-size\n.*\n  1 mb current .* best\n.* equally-good$')
 
     def test_heat_map_of_stored_default_sweeps(self):
         for release, n, note in (('0.3.0', 18, 'fixes=applied'),

@@ -175,7 +175,6 @@ class Settings(unittest.TestCase):
         svg = self.chart('clicks.db')
         self.assertEqual(elements(svg, 'bar'), [])
         subtitle = ' '.join(words(svg, 'subtitle'))
-        self.assertIn(re.search(r'crash loses \S+ \S+', screen)[0], subtitle)
         self.assertIn('No configuration below has the advised options.', subtitle)
         self.call('report', 'clicks.db')
         page = (self.folder / 'clicks.html').read_text(encoding='utf-8')

@@ -33,6 +33,9 @@ recoup_test(sweep.effort IN release MERGE COST 15 PYTHON test_effort.py Limits S
 recoup_test(sweep.killed_choice IN release COST 20 PYTHON test_effort.py Killed)
 recoup_test(sweep.stored_answer IN release COST 10 PYTHON test_stored_answer.py)
 recoup_test(sweep.recomputed IN release MERGE COST 10 PYTHON test_recomputed.py)
+recoup_test(sweep.opening IN release MERGE COST 10 PYTHON test_opening.py)
+recoup_test(sweep.compare IN release MERGE COST 10 PYTHON test_compare.py)
+recoup_test(sweep.race IN release MERGE COST 10 PYTHON test_race.py)
 recoup_test(sweep.varied IN release COST 5 PYTHON test_varied.py)
 recoup_test(sweep.asked IN release MERGE COST 10 PYTHON test_asked.py)
 # A number of jobs and the first seed. Job 1 has a committer, and job 2 a sink without transactions.

@@ -59,7 +59,7 @@ class Numbers(Case):
             number, unit = written.split()
             self.assert_rounds_to(row['bytes_written'] / BYTES[unit], number)
             self.assert_rounds_to(row['requests'], requests)
-            self.assertEqual(mark == 'recommended', row['is_recommended'])
+            self.assertEqual(mark == 'best', row['verdict'] in ('recommended', 'best'))
         return stored
 
     def test_each_number_is_in_sql(self):
@@ -126,7 +126,7 @@ class Screens(Case):
             self.user.write('job.yaml', draw_job(seed).text())
             screen = self.sweep('job.yaml', '--runs=10')
             self.assertEqual(' avoid ' in screen, '\nAvoid ' in screen, screen)
-            self.assertNotIn('100 ms unchanged', screen)
+            self.assertNotIn('100 ms current', screen)
 
     def test_a_sink_without_transactions_can_accept_duplicates(self):
         self.user.write('job.yaml', KAFKA_JOB)
@@ -158,7 +158,7 @@ class Screens(Case):
         self.user.write('flink.yaml', UNFIXED)
         self.sweep('job.yaml', '--vary=min-pause=10s', '--runs=10')
         screen = self.user.run('recommend', 'study.db', '--minimize=lost-work').stdout
-        self.assertRegex(screen, r'No fixes, current +[1-9]\d*/10')
+        self.assertRegex(screen, r'As written +[1-9]\d*/10')
         self.assertNotIn('Avoid', screen)
 
     def test_jvm_options_that_yaml_reads_as_a_map_are_refused(self):

@@ -106,8 +106,8 @@ class Options(Case):
     def test_across_without_a_setting_names_the_fixes(self):
         self.user.write('flink.yaml', UNFIXED)
         self.sweep('job.yaml', '--vary=workers=4,6', '--runs=10')
-        self.assertEqual(first_paragraph(self.screen('--across', 'workers')),
-                         'The best configuration has the fixes.')
+        self.assertRegex(first_paragraph(self.screen('--across', 'workers')),
+                         r'cut the failed runs .*\. The best configuration has the fixes\.$')
 
     def test_a_condition_that_an_objective_passes_over_is_not_ruled_out(self):
         self.sweep_file({'min-pause': '10 s, 3 min', 'workers': '2, 8'}, runs=10)

@@ -180,7 +180,7 @@ class Conditions(small_jobs.Case):
         screen = self.user.run('advise', 's.yaml', *flags, '--db=s.db').stdout
         self.assertIn('\nenv.java.opts.jobmanager: -Xss2m -Xrs\n', screen)
 
-    def test_progress_names_its_step(self):
+    def test_one_count_covers_all_steps(self):
         terminal, child = pty.openpty()
         with subprocess.Popen([RECOUP, 'sweep', 'job.yaml', '--runs', '2'], cwd=self.user.folder,
                               stdout=subprocess.DEVNULL, stderr=child):
@@ -190,10 +190,10 @@ class Conditions(small_jobs.Case):
                 while chunk := os.read(terminal, 4096):
                     shown += chunk
         os.close(terminal)
-        steps = dict(re.findall(r'(\d) of 7: ([a-z ]+[a-z])[, ]', shown.decode()))
-        self.assertEqual(list(steps.values()), ['buffer size', 'min pause', 'flush interval',
-                                                'heartbeat timeout', 'lease duration',
-                                                'recovery timeout', 'restart delay'])
+        counts = [int(each) for each in re.findall(rb'\r(\d+) of (?:about )?\d+ runs', shown)]
+        self.assertEqual(counts, sorted(counts))
+        ((stored,),) = self.user.sql('job.db', 'SELECT count(*) FROM run')
+        self.assertGreater(counts[-1], stored / 2)
 
     def test_a_kept_database_is_named(self):
         self.sweep(PAUSES, rest='')

@@ -150,10 +150,10 @@ class Screens(unittest.TestCase):
         with contextlib.closing(sqlite3.connect(self.user.folder / 'job.db')) as database:
             return database.execute(sql).fetchall()
 
-    def test_current_is_only_the_job_as_written(self):
+    def test_the_current_value_and_the_job_as_written_have_their_own_rows(self):
         for screen in self.screen, self.verbose:
-            self.assertNotRegex(screen, r'(?m)^ *\d+ \w+ current')
-            self.assertRegex(screen, r'(?m)^  3 min unchanged ')
+            self.assertRegex(screen, r'(?m)^  3 min current +0/40 ')
+            self.assertRegex(screen, r'(?m)^As written +[1-9]\d*/40 ')
 
     def test_the_query_of_the_manual_gives_the_table(self):
         manual = (ROOT / 'docs' / 'sql.md').read_text()
@@ -164,7 +164,7 @@ class Screens(unittest.TestCase):
                          [int(n) * (60 if unit == 'min' else 1) for n, unit, _ in shown])
         scale = PER_HOUR[re.search(r'slot-(\w+)', table)[1]]
         for row, (_, _, lost) in zip(rows, shown):
-            self.assertAlmostEqual(scale * row[2], float(lost),
+            self.assertAlmostEqual(scale * row[1], float(lost),
                                    delta=0.501 * 10**-len(lost.partition('.')[2]))
 
     def test_the_extension_selects_the_format(self):

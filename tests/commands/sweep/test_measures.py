@@ -200,7 +200,7 @@ class Division(Measured):
             self.user.write('job.yaml', JOB + expect)
             plan = self.user.run('sweep', *words, '--dry-run').stdout
             self.sweep(*words)
-            planned = int(re.search(r'Runs: (?:at least )?(\d+) to do', plan)[1])
+            planned = int(re.search(r'Runs: (\d+) to do', plan)[1])
             self.assertEqual(planned, self.scalar(
                 'SELECT (SELECT count(*) FROM run) + (SELECT count(*) FROM cell_run)'))
 
@@ -211,7 +211,7 @@ class Screens(Measured):
         screen = self.sweep('job.yaml', '--vary=min-pause=1s,10s,10min', '--vary=storage=hdfs,s3',
                             '--runs=20')
         self.assertRegex(headline(screen),
-                         r'^storage has the largest effect: .* with hdfs to .* with s3\.')
+                         r'^With the fixes, storage has the largest effect: .* hdfs to .* s3\.')
         hdfs, s3 = screen.split('\nstorage=hdfs: ')[1].split('\nstorage=s3: ')
         self.assertEqual((len(note(hdfs, 'Lost')), note(hdfs, 'Storage')), (1, []))
         self.assertIn('was not yet stored', note(s3, 'Lost')[0])
@@ -225,10 +225,10 @@ class Screens(Measured):
         screen = self.sweep('job.yaml', '--vary=storage=hdfs,s3', '--runs=10')
         self.assertRegex(note(screen, 'Storage')[0], r'storage=s3, \d+% .* not yet stored')
 
-    def test_a_default_that_is_no_part_of_the_identity_is_the_unchanged_row(self):
+    def test_a_default_that_is_no_part_of_the_identity_is_the_current_row(self):
         self.user.write('flink.yaml', UNFIXED)
         screen = self.sweep('job.yaml', '--vary=estimates.failure-first=10%,90%', '--runs=10')
-        self.assertRegex(screen, r'\n50% unchanged .*\n90% .*\nNo fixes, current ')
+        self.assertRegex(screen, r'\n50% current .*\n  as written .*\n90% ')
 
     def test_a_grid_has_a_sentence_on_each_axis(self):
         screen = self.sweep('job.yaml', '--vary=min-pause=10s', '--vary=flush-interval=100ms,30s',
@@ -240,9 +240,9 @@ class Screens(Measured):
     def test_a_row_that_loses_less_than_the_best_has_its_price(self):
         self.user.write('job.yaml', JOB.replace('assignment: fixed', 'split-state: 200 kb'))
         screen = self.sweep('job.yaml', '--set=min-pause=20s', '--vary=min-pause=1s')
-        self.assertIn('keeps min-pause 20 s', headline(screen))
+        self.assertIn('current values are best: min-pause 20 s', headline(screen))
         self.assertRegex(note(screen, 'Balance')[0],
-                         r'^min-pause 1 s loses \d+% less .* \d+% more bytes written')
+                         r'^min-pause 1 s saves \d+% of the lost work, but writes \d+% more')
 
     def test_the_chart_of_a_flat_sweep_names_the_storage(self):
         for storage in 's3', 'hdfs':
@@ -267,7 +267,7 @@ class Screens(Measured):
         rows = re.search(r'\nflush-interval\n((?:  .*\n)+)', screen)[1].splitlines()
         changes = {cells[0].split(' s')[0]: cells[3]
                    for cells in (re.split('  +', row.strip()) for row in rows)}
-        self.assertEqual(changes['1'], '-')
+        self.assertEqual(changes['1'], 'current')
         self.assertRegex(changes['1 min avoid'], r'^\+\d+ to \+\d+%')
         self.assertIn(f'The rows of flush-interval have min-pause {pause}.', unwrapped(screen))
 

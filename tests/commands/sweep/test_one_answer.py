@@ -65,7 +65,8 @@ class OneAnswer(Case):
         screen = self.user.run('recommend', database).stdout
         marked = self.check_sql(database, result)
         self.check_export(database, result)
-        self.assertEqual(len(re.findall(r'(?m)^\S.* recommended  ', screen)), len(marked), screen)
+        self.assertEqual(len(re.findall(r'(?m)^\S.* best  +\d', screen)),
+                         sum(each['best'] is not None for each in result['conditions']), screen)
         if result['lines'] and result['recommended'] is not None:
             swept = dict(part.split('=') for part in result['recommended'].split(', '))
             for key, value in (CURRENT | pasted(result)).items():

@@ -115,7 +115,9 @@ class InputAndOutput(Case):
         shown = re.search(r'(?m)^3 min current .* (\d+) KiB +(\d+)$', self.printed)
         self.assertAlmostEqual(int(shown[1]), self.faultless[CURRENT] / 1024, delta=0.51)
         self.assertAlmostEqual(int(shown[2]), requests[CURRENT], delta=0.51)
-        self.assertEqual([row['is_on_front'] for row in self.settings().values()], [1, 1])
+        # Without the reruns, the current pause saves less than 1% of the bytes.
+        self.assertLess(self.faultless[SHORT], 1.01 * self.faultless[CURRENT])
+        self.assertEqual([row['is_on_front'] for row in self.settings().values()], [1, 0])
 
 
 class Eligibility(Case):

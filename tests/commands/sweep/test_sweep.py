@@ -645,8 +645,7 @@ class Places(SweepCase):
             text += piece
         os.close(master)
         self.assertEqual(process.wait(), 0)
-        self.assertIn(b'\r[40/40] ', text)
-        self.assertIn(b'runs/s', text)
+        self.assertRegex(text, rb'\r\d+ of 40 runs')
         self.assertTrue(text.endswith(b'\r\x1b[K'), text[-80:])
 
 

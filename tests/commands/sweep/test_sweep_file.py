@@ -359,7 +359,8 @@ class SweepFile(unittest.TestCase):
         flags = 'jobs/job.yaml', '--vary', 'config-file=a.yaml,b.yaml', '--runs', '2'
         self.recoup('sweep', *flags, '--db', 's.db', '--exit-zero')
         self.assertIn('min-pause = 20 s', self.scenarios("label = 'config-file=a'")[0])
-        self.assertEqual(self.labels(), ['config-file=a', 'config-file=b'])
+        self.assertEqual(self.labels(),
+                         ['config-file=a', 'config-file=b', 'config-file=as-written'])
         self.assert_commands_reproduce()
         self.write({'saved/s.yaml': self.recoup('sweep', *flags, '--print-sweep').stdout})
         self.recoup('sweep', 'saved/s.yaml', '--db', 'saved.db', '--exit-zero')

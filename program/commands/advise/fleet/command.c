@@ -113,7 +113,7 @@ static int run(struct fleet_command *c)
                                     .database = c->answer.database,
                                     .input = *c->input,
                                     .workers = c->shared->workers,
-                                    .events = cli_many_events(c->shared, "steps")};
+                                    .events = cli_many_events(c->shared, NULL)};
     bool ok;
 
     options.input.tunes = false;

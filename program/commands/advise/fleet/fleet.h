@@ -42,6 +42,8 @@ struct fleet {
     struct config_allowance *comments;
     struct util_text probe_text; // a trivial job, with which the configuration is checked
     struct scenario_overrides probe;
+    // For the progress: cells of single jobs, and those that the common advice has asked for.
+    uint64_t cells_done, cells_expected, shared_cells;
     bool lacks_memory; // a job was skipped for that reason
     bool refused;      // after a failure: the input is wrong, not the machine
     char message[512]; // after a failure, or a warning

@@ -13,6 +13,10 @@
 
 #define ITEM_WALL_NS INT64_C(900000000000) // 15 min
 
+// The medians of generated jobs.
+#define OWN_ADVICE_CELLS 40u    // that advise one job alone
+#define SHARED_ADVICE_CELLS 40u // of each job, for the common advice and its table
+
 enum pass_kind { PASS_READ, PASS_DECIDE, PASS_SIMULATE };
 
 // An item is the index of a job.
@@ -20,8 +24,15 @@ struct pass {
     enum pass_kind kind;
     struct fleet *fleet;
     const struct fleet_request *request; // of PASS_SIMULATE
-    uint64_t n_missing, n_ended; // items for the workers
 };
+
+// The work of an item, for the progress.
+static uint64_t count_cells(const struct pass *pass)
+{
+    return pass->kind == PASS_SIMULATE ? pass->request->n_cells
+           : pass->kind == PASS_DECIDE ? OWN_ADVICE_CELLS
+                                       : 0;
+}
 
 static struct fleet_job *job_of(const struct pass *pass, uint64_t item)
 {
@@ -204,7 +215,7 @@ static bool end_item(void *context, uint64_t item, const struct pool_outcome *ou
 {
     struct pass *pass = context;
     struct fleet_job *job = job_of(pass, item);
-    pass->n_ended++;
+    pass->fleet->cells_done += count_cells(pass);
     if (outcome->end == POOL_ANSWERED) {
         if (pass->kind == PASS_READ) {
             take_facts(job, (const char *)outcome->bytes, outcome->size);
@@ -245,6 +256,21 @@ static uint64_t count_missing(struct pass *pass)
     return n;
 }
 
+// Cells that the database has count as neither done nor expected.
+static void expect_cells(const struct pass *pass, uint64_t n_missing)
+{
+    struct fleet *fleet = pass->fleet;
+    const uint64_t own = pass->kind == PASS_READ ? OWN_ADVICE_CELLS : 0;
+
+    fleet->shared_cells += pass->kind == PASS_SIMULATE ? count_cells(pass) : 0;
+    // Some pass may always follow.
+    const uint64_t shared =
+        fleet->shared_cells < SHARED_ADVICE_CELLS ? SHARED_ADVICE_CELLS - fleet->shared_cells : 1;
+
+    fleet->cells_expected =
+        fleet->cells_done + n_missing * count_cells(pass) + fleet->n_jobs * (own + shared);
+}
+
 static void run_pass(struct pass *pass)
 {
     struct fleet *fleet = pass->fleet;
@@ -254,8 +280,10 @@ static void run_pass(struct pass *pass)
             read_stored(pass, item);
         }
     }
-    pass->n_missing = job->status == ADVISE_OK ? count_missing(pass) : 0;
-    if (pass->n_missing == 0) {
+    const uint64_t n_missing = job->status == ADVISE_OK ? count_missing(pass) : 0;
+
+    expect_cells(pass, n_missing);
+    if (n_missing == 0) {
         return;
     }
     const struct pool_options options = {.workers = fleet->options.workers,
@@ -265,7 +293,7 @@ static void run_pass(struct pass *pass)
                                      .done = end_item,
                                      .tick = commit,
                                      .range = {fleet->n_jobs, is_missing, 0, fleet->options.events,
-                                               &pass->n_ended, &pass->n_missing}};
+                                               &fleet->cells_done, &fleet->cells_expected}};
     enum pool_result result =
         pool_execute(&options, &tasks, fleet->message, sizeof(fleet->message));
     fleet_store_commit(&fleet->store);

@@ -87,6 +87,10 @@ enum recommend_status recommend(struct recommendation *r, const char *path,
     sim_arena_init(&r->arena, 0);
     enum grid_status status = cli_read_sweep(&r->opened, path, question->sweep, true);
 
+    // A race has given its further runs to the values that suit another cost.
+    if (status == GRID_OK && has_objective) {
+        grid_keep_first_runs(&r->opened);
+    }
     if (status == GRID_OK && question->where != NULL) {
         status = grid_where(&r->opened, question->where, &r->where);
     }

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tuning/choice/comparison.h"
+
+#include <string.h>
+
+#define FILES_MAX 16u // each is rated against all others
+
+uint32_t comparison_index(const struct comparison *c, uint32_t in_case, uint32_t file)
+{
+    const struct grid_condition *condition = &c->grid->conditions[in_case];
+
+    for (uint32_t i = 0; i < condition->n_points; i++) {
+        const struct grid_point *point = &c->grid->points[condition->points[i]];
+
+        if (point->values[c->axis] == file && point->n_runs > 0) {
+            return i;
+        }
+    }
+    return GRID_NONE;
+}
+
+const struct grid_point *comparison_point(const struct comparison *c, uint32_t in_case,
+                                          uint32_t file)
+{
+    return &c->grid->conditions[in_case].grid->points[comparison_index(c, in_case, file)];
+}
+
+struct rating comparison_rate(const struct comparison *c, uint32_t in_case, uint32_t from,
+                              uint32_t to)
+{
+    return ranking_rate(&c->rankings[in_case], comparison_point(c, in_case, from),
+                        comparison_point(c, in_case, to), RATING_WITHOUT_IO);
+}
+
+uint32_t comparison_count(const struct comparison *c, uint32_t from, uint32_t to,
+                          enum claim_state state)
+{
+    uint32_t n = 0;
+
+    for (uint32_t k = 0; k < c->grid->n_conditions; k++) {
+        n += comparison_rate(c, k, from, to).overall == state;
+    }
+    return n;
+}
+
+static uint32_t find_axis(const struct grid *grid)
+{
+    uint32_t found = GRID_NONE;
+
+    for (uint32_t a = 0; a < grid->n_axes; a++) {
+        const struct grid_axis *axis = &grid->axes[a];
+
+        if (!ranking_is_varied(axis)) {
+            continue;
+        }
+        if (strcmp(axis->path, SCENARIO_SWEEP_CONFIG_AXIS) != 0 || axis->n_values > FILES_MAX) {
+            return GRID_NONE;
+        }
+        found = a;
+    }
+    return found;
+}
+
+static bool has_all_points(const struct comparison *c)
+{
+    for (uint32_t k = 0; k < c->grid->n_conditions; k++) {
+        for (uint32_t file = 0; file < c->n_files; file++) {
+            if (comparison_index(c, k, file) == GRID_NONE) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+static uint32_t count_defeats(const struct comparison *c, uint32_t file)
+{
+    uint32_t n = 0;
+
+    for (uint32_t k = 0; k < c->grid->n_conditions; k++) {
+        bool is_beaten = false;
+
+        for (uint32_t other = 0; !is_beaten && other < c->n_files; other++) {
+            is_beaten = other != file && comparison_rate(c, k, other, file).overall == CLAIM_WORSE;
+        }
+        n += is_beaten;
+    }
+    return n;
+}
+
+static double bytes_of(const struct comparison *c, uint32_t file)
+{
+    return comparison_point(c, 0, file)->all[GRID_BYTES].mean;
+}
+
+// Among equals, the base needs no change, and otherwise the fewest bytes win.
+static void find_best(struct comparison *c)
+{
+    uint32_t fewest = count_defeats(c, c->base);
+
+    c->leader = c->base;
+    for (uint32_t file = 0; file < c->n_files; file++) {
+        const uint32_t n = file != c->base ? count_defeats(c, file) : UINT32_MAX;
+
+        if (n < fewest ||
+            (n == fewest && c->leader != c->base && bytes_of(c, file) < bytes_of(c, c->leader))) {
+            fewest = n;
+            c->leader = file;
+        }
+    }
+    c->best = fewest == 0 ? c->leader : GRID_NONE;
+}
+
+struct comparison comparison_of(const struct grid *grid, const struct ranking *rankings)
+{
+    struct comparison c = {.grid = grid, .rankings = rankings, .axis = find_axis(grid)};
+
+    if (c.axis == GRID_NONE || grid->has_earlier_rule || grid->has_fixes || grid->source != NULL) {
+        return (struct comparison){0};
+    }
+    c.n_files = grid->axes[c.axis].n_values;
+    if (!has_all_points(&c)) {
+        return (struct comparison){0};
+    }
+    for (const struct grid_point *p = grid->points; p < grid->points + grid->n_points; p++) {
+        c.base = p->is_current ? p->values[c.axis] : c.base;
+        c.has_own_base |= p->is_current;
+    }
+    find_best(&c);
+    return c;
+}

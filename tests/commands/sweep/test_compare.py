@@ -1,0 +1,144 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`--failure all`, and the comparison of a user's own configuration files."""
+import re
+import shlex
+import unittest
+from typing import Any
+
+from small_jobs import FIXED, JOB, PAUSE, SINK_JOB, UNFIXED, Case, unwrapped
+
+TYPES = {'crash', 'shutdown', 'node-loss', 'drain', 'taskmanager-loss', 'taskmanager-node-loss',
+         'pause'}
+FAULTS = 'faults: [{at: 30%, kill: jobmanager}, {at: 60%, kill: taskmanager}]\n'
+COMPARE = ('job.yaml', '--vary=config-file=a.yaml,b.yaml', '--failure=all', '--runs=12')
+
+
+class Comparison(Case):
+    def setUp(self) -> None:
+        super().setUp()
+        self.user.write('flink.yaml', UNFIXED)
+        self.user.write('a.yaml', f'{FIXED}{PAUSE}: 1 s\n')
+        self.user.write('b.yaml', UNFIXED + 'restart-strategy.type: exponential-delay\n')
+
+    def rows(self) -> dict[tuple[str, str], dict[str, Any]]:
+        return {(each['config_file'], each['failure']): each
+                for each in self.query('SELECT * FROM v_table')}
+
+    def test_each_figure_is_that_of_run(self) -> None:
+        self.user.write('job.yaml', SINK_JOB.replace('duration: 1 s', 'duration: 1 min') + FAULTS)
+        self.sweep(*COMPARE)
+        rows = self.rows()
+        self.assertEqual(set(rows), {(file, failure) for file in ('as-written', 'a.yaml', 'b.yaml')
+                                     for failure in TYPES | {'scenario'}})
+        self.assertTrue(any(each['wrong_output'] for each in rows.values()))
+        for (file, failure), row in rows.items():
+            config = [] if file == 'as-written' else ['--config', file]
+            summary = self.user.json('run', 'job.yaml', *config, '--failure', failure,
+                                     '--runs=12')['summary']
+            with self.subTest(file=file, failure=failure):
+                self.assertEqual((row['failed'], row['wrong_output']),
+                                 (12 - summary['states'].get('FINISHED', 0),
+                                  summary['wrong_output']))
+                for column, metric, unit_ns in (('lost_slot_hours', 'lost_work_ns', 3.6e12),
+                                                ('delay_min', 'effective_delay_ns', 6e10)):
+                    self.assertAlmostEqual(row[column] * unit_ns,
+                                           summary['metrics'][metric]['mean'], delta=2)
+
+    def test_the_screen_names_the_best_file_and_marks_clear_changes(self) -> None:
+        screen = self.sweep(*COMPARE)
+        self.assertTrue(screen.startswith('a.yaml is best.'), screen)
+        self.assertRegex(screen, r'(?m)^Failed runs +As written +a.yaml +b.yaml$')
+        self.assertRegex(screen, r'(?m)^  TaskManager loss +12/12 +0/12 \* +0/12 \*$')
+        self.assertEqual(screen.count('  Written '), 1)
+        self.assertEqual({file for (file, _), each in self.rows().items()
+                          if each['verdict'] == 'recommended'}, {'a.yaml'})
+        self.assertEqual(self.rows()['b.yaml', 'taskmanager-loss']['change_state'], 'better')
+        self.user.run(*shlex.split(re.findall(r'(?m)^  recoup (.*)', screen)[0]), '--no-tune')
+        chart = self.user.run('report', 'study.db', '--figure=settings', '-o', '-').stdout
+        for words in 'a.yaml is best.', 'TaskManager node loss', '0/12 *':
+            self.assertIn(f'>{words}<', chart)
+
+    def test_no_file_is_best_if_each_loses_somewhere(self) -> None:
+        self.user.write('a.yaml', f'{UNFIXED}env.java.opts.jobmanager: -Xrs\n{PAUSE}: 1 s\n')
+        screen = self.sweep(*COMPARE)
+        self.assertTrue(screen.startswith('No file is best'), screen)
+        result = self.result()
+        self.assertEqual((result['status'], result['reason'], result['best']),
+                         ('none', 'no-best-file', None))
+
+    def test_worse_files_leave_the_job_as_it_is(self) -> None:
+        self.user.write('flink.yaml', f'{FIXED}{PAUSE}: 1 s\n')
+        self.user.write('a.yaml', UNFIXED)
+        screen = self.sweep(*COMPARE)
+        self.assertTrue(screen.startswith('No file is clearly better than the job as written'))
+        self.assertRegex(screen, r'(?m)^  TaskManager loss +0/12 +12/12 !')
+        self.assertEqual(self.result()['status'], 'keep')
+
+    def test_expect_holds_only_for_the_own_faults(self) -> None:
+        job = JOB + 'faults: [{at: 10 s, kill: jobmanager}]\nexpect: {lost-work: {at-most: %s}}\n'
+        for bound, verdict in ('2 min', 'pass'), ('1 s', 'fail'):
+            self.user.write('job.yaml', job % bound)
+            for failure in 'all', 'node-loss':
+                self.sweep(*COMPARE[:2], f'--failure={failure}', '--runs=12')
+                self.assertEqual(self.result()['result']['verdict'], verdict, (bound, failure))
+
+    def test_a_listed_file_can_be_the_own_one(self) -> None:
+        screen = self.sweep('job.yaml', '--vary=config-file=a.yaml,flink.yaml', '--runs=12')
+        self.assertRegex(screen, r'flink.yaml \(as written\) +a.yaml\n')
+        self.assertEqual(len(self.rows()), 2)
+
+    def test_shards_and_the_printed_file_give_the_same_content(self) -> None:
+        screen = self.sweep(*COMPARE)
+        for shard in 1, 2:
+            self.user.run('sweep', *COMPARE, f'--shard={shard}/2', f'--db={shard}.db')
+        self.user.run('merge', 'merged.db', '1.db', '2.db')
+        merged = self.user.run('recommend', 'merged.db').stdout
+        self.assertEqual(merged.partition('\nFor ')[0], screen.partition('\nFor ')[0])
+        self.assertEqual(*(self.user.run('sweep', '--hash', each).stdout
+                           for each in ('study.db', 'merged.db')))
+        self.user.write('file.yaml', self.user.run('sweep', *COMPARE, '--print-sweep').stdout)
+        self.assertEqual(self.sweep('file.yaml').partition('\nFor ')[0],
+                         screen.partition('\nFor ')[0])
+
+
+class AllFailures(Case):
+    def failures(self) -> set[str]:
+        return {each['condition_label'].removeprefix('failure=')
+                for each in self.settings().values()}
+
+    def test_any_sweep_takes_all_types_on_common_seeds(self) -> None:
+        self.sweep('job.yaml', '--vary=min-pause=10s', '--failure=all', '--runs=3')
+        self.assertEqual(self.failures(), TYPES)
+        self.assertEqual(self.query('SELECT count(DISTINCT seed) AS n FROM run'), [{'n': 3}])
+        self.user.write('job.yaml', JOB + FAULTS)
+        self.sweep_file({'min-pause': '10 s'}, failure='all', runs=3)
+        self.assertEqual(self.failures(), TYPES | {'scenario'})
+        self.sweep_file({'min-pause': '10 s'}, '--failure=all', failure='pause', runs=3)
+        self.assertEqual(self.failures(), TYPES | {'scenario'})
+
+    def test_the_default_sweep_takes_them_and_its_command_works(self) -> None:
+        self.user.write('flink.yaml', UNFIXED)
+        screen = self.sweep('job.yaml', '--failure=all', '--runs=2')
+        self.assertEqual(len(re.findall(r'(?m)^ +as written +\d', screen)), len(TYPES))
+        self.user.run(*shlex.split(re.findall(r'(?m)^  recoup (.*)', screen)[0]))
+
+    def test_faults_that_equal_a_type_do_not_run_twice(self) -> None:
+        self.user.write('job.yaml', JOB + 'faults: [{at: {uniform: {from: 0%, to: 100%}}, '
+                                          'kill: jobmanager}]\n')
+        self.sweep_file({'min-pause': '10 s'}, failure='all', runs=2)
+        self.assertEqual(self.failures(), TYPES)
+
+    def test_contradictions_are_rejected(self) -> None:
+        self.user.write('study.yaml', 'version: 1\nname: s\nscenario: job.yaml\nfailure: all\n'
+                                      'axes: [{path: failure, values: [crash]}]\n')
+        for words, message in ((['sweep', 'job.yaml', '--vary=failure=pause'], 'remove one of'),
+                               (['sweep', 'job.yaml', '--vary=faults.0.at=10%'], 'remove one of'),
+                               (['sweep', 'study.yaml'], 'another such axis'),
+                               (['run', 'job.yaml'], 'takes one type')):
+            self.assertIn(message,
+                          unwrapped(self.user.run(*words, '--failure=all', codes=(2,)).stderr))
+
+
+if __name__ == '__main__':
+    unittest.main()
