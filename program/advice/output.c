@@ -199,9 +199,9 @@ enum advice_risk advice_find_risk(const struct advice *advice, const struct haza
     if (advice_accepts_duplicates(advice)) {
         return ADVICE_NO_RISK;
     }
-    if (hazard_has_unknown_sink(&before) &&
-        (hazard_report_find(plan, hazard_find("NO-RESTART")) != NULL ||
-         (has_ha(&after) && !has_ha(&before)))) {
+    if (hazard_retries_unknown_sink(&before, &after) ||
+        (hazard_has_unknown_sink(&before) &&
+         hazard_report_find(plan, hazard_find("NO-RESTART")) != NULL)) {
         return ADVICE_UNKNOWN_SINK;
     }
     return brings_first_duplicates(advice, &before, &after) ? ADVICE_FIRST_DUPLICATES

@@ -61,8 +61,14 @@ static bool prevents_unseen_damage(const struct hazard *hazard)
 // Anything is better than a job that Flink rejects, or one that a recovery damages.
 bool proposal_requires(const struct proposal *proposal, const struct hazard *hazard)
 {
+    const struct hazard_context *context = &proposal->job->context;
+    // No run shows the rows that a resubmission repeats in such a sink.
+    const bool guards_unknown_sink = hazard == hazard_of_root(MODEL_ROOT_RESUBMITTED) &&
+                                     hazard_has_unknown_sink(context) &&
+                                     hazard_forbids_duplicates(context);
+
     return hazard->loses_rows || hazard->rules_out_recovery || hazard->prevents_start ||
-           prevents_unseen_damage(hazard) ||
+           prevents_unseen_damage(hazard) || guards_unknown_sink ||
            hazard == hazard_of_root(proposal->job->scenario.config.rejection);
 }
 

@@ -257,6 +257,9 @@ bool hazard_restart_limit_is_low(const struct hazard_context *context);
 bool hazard_forbids_duplicates(const struct hazard_context *context);
 // Whether the files show a sink that may write rows twice, but that no run simulates.
 bool hazard_has_unknown_sink(const struct hazard_context *context);
+// Whether a change of options gives such a sink a new way to write rows twice.
+bool hazard_retries_unknown_sink(const struct hazard_context *before,
+                                 const struct hazard_context *after);
 // Why the rows that a scenario's job leaves when it loses its JobManager may be wrong output
 // already, as in `row_doubt`; or NULL.
 const char *hazard_doubt_leftovers(const struct hazard_context *context);

@@ -59,7 +59,7 @@ static void describe_cut_off(const struct advice *advice, struct util_text *text
 static const char *lead_of_blocker(const struct hazard *held_by)
 {
     if (held_by == NULL) {
-        return "Correct this first; the changes below do not fix it.";
+        return "Correct this first; no advised option fixes it.";
     }
     if (held_by->loses_rows) {
         return "Job recovery stays off, because it can lose rows.";

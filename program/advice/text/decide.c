@@ -133,7 +133,8 @@ static enum scenario_failure_type find_stake(const struct advice *advice)
 void advice_describe_stake(const struct advice *advice, struct util_text *text)
 {
     const enum scenario_failure_type type = find_stake(advice);
-    const char *still = advice->plan.n_findings > 0 ? "still " : "";
+    const bool is_new = advice->effects[type].rating.of[RATING_FAILED].state == CLAIM_WORSE;
+    const char *still = advice->plan.n_findings == 0 ? "" : is_new ? "then " : "still ";
     const struct scenario_failure_occasion occasion = scenario_failure_occasion(type);
     const double share = advice_share(advice, advice->chosen, type, ADVICE_FAILED);
     const bool is_fleet = advice->job.fleet.simulate != NULL;
@@ -240,7 +241,7 @@ static void describe_declining(const struct advice *advice, struct util_text *te
                                                  : "keep the current options",
                      advice_trades_failures(advice) ? ", and let the job fail" : "");
     if (advice_find_types(advice, advice->chosen, ADVICE_SILENT, 0) != 0) {
-        util_text_add(text, " Today's duplicates then remain, so also change the sink, or check "
+        util_text_add(text, " Some duplicates then remain, so also change the sink, or check "
                             "its output after each failure.");
     }
     // The note on the damage says this if some run has left rows.

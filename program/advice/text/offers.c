@@ -213,7 +213,8 @@ void advice_offer_fewer_duplicates(const struct advice *advice, struct document 
                                                              false, KEPT_LOSSES_REASON, comment)) {
         return;
     }
-    util_text_add(&lead, "Most of those duplicates come from job recovery, and you can omit it.");
+    util_text_add(&lead, "Most of those duplicates come from job recovery. The same fixes without "
+                         "it give these results:");
     describe_offer(advice, ADVICE_NO_RECOVERY, &lead);
     util_text_add(&lead, " To accept only that, add this line to ");
     util_shown(&lead, hazard_allowance_path(context));
@@ -283,6 +284,20 @@ static void offer_duplicates(const struct advice *advice, struct document *docum
     advice_add_offer(advice, advice->with_duplicates, "Choice", &lead, document);
 }
 
+// --accept cannot bring back the fixes that these comments suppress.
+static void warn_of_declining(const struct advice *advice, struct document *document)
+{
+    const struct config_allowance *kept = find_declining_comment(advice);
+    struct util_text text = {0};
+
+    if (kept != NULL && strcmp(kept->reason, KEPT_FAILURES_REASON) == 0) {
+        util_text_add(&text, "The comments that say \"" KEPT_FAILURES_REASON "\" in ");
+        util_shown(&text, kept->path);
+        util_text_add(&text, " still hold fixes back. Delete them, and repeat this command.");
+    }
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Choice", &text);
+}
+
 void advice_add_offers(const struct advice *advice, struct document *document)
 {
     struct util_text lead = {0};
@@ -315,5 +330,7 @@ void advice_add_offers(const struct advice *advice, struct document *document)
     if (!advice_asks_to_decide(advice) && advice_guards_output(advice) &&
         !advice_is_wrong_anyway(advice)) {
         offer_duplicates(advice, document);
+    } else if (advice->job.input.accepts_duplicates) {
+        warn_of_declining(advice, document);
     }
 }

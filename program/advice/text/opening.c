@@ -138,6 +138,35 @@ static void describe_fewer_failures(const struct advice *advice, enum scenario_f
     }
 }
 
+// Appends a clause if the advice clearly fails more runs to prevent wrong output.
+static void describe_alert(const struct advice *advice, struct util_text *text)
+{
+    enum scenario_failure_type worst = NONE;
+    double largest = 0;
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        const struct rating_change *of = advice->effects[type].rating.of;
+        const double rise = of[RATING_FAILED].after - of[RATING_FAILED].before;
+
+        if (advice_has_type(advice, type) && of[RATING_FAILED].state == CLAIM_WORSE &&
+            of[RATING_WRONG].state == CLAIM_BETTER && rise > largest) {
+            worst = type;
+            largest = rise;
+        }
+    }
+    if (worst == NONE) {
+        return;
+    }
+    util_text_format(
+        text, "; but %s of the runs fail %s instead of %s, so that %s finish with %s instead of %s",
+        advice_percent(advice_share(advice, advice->chosen, worst, ADVICE_FAILED)).text,
+        scenario_failure_occasion(worst).text,
+        advice_percent(advice_share(advice, ADVICE_AS_WRITTEN, worst, ADVICE_FAILED)).text,
+        advice_percent(advice_share(advice, advice->chosen, worst, ADVICE_SILENT)).text,
+        advice_name_output(advice),
+        advice_percent(advice_share(advice, ADVICE_AS_WRITTEN, worst, ADVICE_SILENT)).text);
+}
+
 static void describe_gain(const struct advice *advice, struct util_text *text)
 {
     const enum scenario_failure_type rescued = find_gain(advice, RATING_FAILED);
@@ -166,6 +195,7 @@ static void describe_gain(const struct advice *advice, struct util_text *text)
         advice_duration_ns(advice) > 0 && strcmp(before.text, after.text) != 0) {
         util_text_format(text, " instead of %s", before.text);
     }
+    describe_alert(advice, text);
     util_text_char(text, '.');
 }
 
@@ -214,7 +244,8 @@ static void describe_effect(const struct advice *advice, struct util_text *text)
 
 // --- what remains --------------------------------------------------------------------------------
 
-// Returns the type under which the advice clearly adds the most wrong output, or NONE.
+// Returns the type under which the advice adds the most wrong output, or NONE. The rise must be
+// clear, or give the type its first wrong runs.
 static enum scenario_failure_type find_added_output(const struct advice *advice)
 {
     enum scenario_failure_type worst = NONE;
@@ -224,7 +255,8 @@ static enum scenario_failure_type find_added_output(const struct advice *advice)
         const struct rating_change change = advice_rate_output(
             advice, &advice->rows[ADVICE_AS_WRITTEN], &advice->rows[advice->chosen], type);
 
-        if (advice_has_type(advice, type) && change.state == CLAIM_WORSE &&
+        if (advice_has_type(advice, type) &&
+            (change.state == CLAIM_WORSE || !(change.before > 0)) &&
             change.after - change.before > largest) {
             worst = type;
             largest = change.after - change.before;
@@ -272,7 +304,7 @@ static void describe_decision(const struct advice *advice, struct util_text *tex
     if (advice_find_types(advice, advice->chosen, ADVICE_SILENT, 0) != 0) {
         char *verb = util_format("finish with %s", advice_name_output(advice));
 
-        util_text_add(text, "; even if you decline, ");
+        util_text_add(text, "; even if you decline more fixes, ");
         advice_describe_largest(advice, advice->chosen, ADVICE_SILENT, verb, text);
         free(verb);
     }
@@ -305,7 +337,7 @@ static void describe_wrong_output(const struct advice *advice, struct util_text 
 
     advice_describe_largest(advice, advice->chosen, ADVICE_SILENT, verb, text);
     free(verb);
-    util_text_add(text, has_right_choice(advice) ? "" : ", and no option fully prevents that");
+    util_text_add(text, has_right_choice(advice) ? "" : ", and no fix prevents that");
     describe_cause(&advice->effects[worst].recommended.outcomes, true, text);
     util_text_char(text, '.');
 }
@@ -412,15 +444,39 @@ static void describe_unfinished(const struct advice *advice, const char *subject
     util_text_add(text, ". ");
 }
 
+static bool is_ruined(const struct advice *advice)
+{
+    return scenario_count_kept_faults(&advice->job.scenario) == 0 &&
+           advice_share(advice, advice->chosen, NONE, ADVICE_SILENT) > ADVICE_MOST_RUNS;
+}
+
+// Nor does anything else matter if the output is wrong without a failure.
+static void describe_ruined(const struct advice *advice, const char *subject,
+                            struct util_text *text)
+{
+    util_shown(text, subject);
+    util_text_format(
+        text, " finishes with wrong output in %s of its runs without any failure",
+        advice_percent(advice_share(advice, advice->chosen, NONE, ADVICE_SILENT)).text);
+    describe_cause(&advice->effects[NONE].recommended.outcomes, true, text);
+    util_text_add(text, has_blocker(advice) ? ". Correct that first, as described below."
+                                            : ". Correct that first.");
+}
+
 // The reason for which no option saves a job takes the place of what remains.
 static bool opens_with_remains(const struct advice *advice)
 {
-    return !fails_undisturbed(advice, advice->chosen) && !advice_opens_with_decision(advice);
+    return !fails_undisturbed(advice, advice->chosen) && !is_ruined(advice) &&
+           !advice_opens_with_decision(advice);
 }
 
 void advice_describe_opening(const struct advice *advice, const char *subject,
                              struct util_text *text)
 {
+    if (is_ruined(advice)) {
+        describe_ruined(advice, subject, text);
+        return;
+    }
     describe_unfinished(advice, subject, text);
     describe_action(advice, subject, text);
     describe_effect(advice, text);
@@ -459,10 +515,11 @@ void advice_add_remains(const struct advice *advice, struct document *document)
         const size_t size = text.size;
 
         i = describe_next(advice, i, &text);
-        // The first sentence has the failures of a job that no option saves.
-        if (i < REMAINS &&
-            (remains[i].has_own_place || (remains[i].describe == describe_failures &&
-                                          fails_undisturbed(advice, advice->chosen)))) {
+        // The first sentence has the bad runs of a job that no option saves.
+        if (i < REMAINS && (remains[i].has_own_place ||
+                            (remains[i].describe == describe_wrong_output && is_ruined(advice)) ||
+                            (remains[i].describe == describe_failures &&
+                             fails_undisturbed(advice, advice->chosen)))) {
             text.size = size;
         }
     }

@@ -319,6 +319,10 @@ bool check_paired_tell_unknown_issues(const struct check_paired *paired, struct 
         !scenario_baseline_lists(&paired->baseline->known_issues, CHECK_UNSIMULATED_DAMAGE)) {
         util_text_format(text, "new since the baseline: %s\n", damage);
     }
+    if (check_settings_may_exceed_limit(&paired->sample->settings, paired->baseline)) {
+        util_text_add(text, "a comment limits SINK-TWICE, but the changed options let a sink that "
+                            "is not simulated write rows again; give its stage a 'sink'\n");
+    }
     return text->size > size;
 }
 

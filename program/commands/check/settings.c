@@ -323,11 +323,13 @@ void check_undo_release(struct check_undo *undo)
     *undo = (struct check_undo){0};
 }
 
-bool check_settings_had_issue(const struct check_settings *settings,
-                              const struct scenario_baseline *baseline, const struct hazard *hazard)
+// Returns the scenario's context with the baseline's Flink options, which `undone` receives.
+static struct hazard_context recall_options(const struct check_settings *settings,
+                                            const struct scenario_baseline *baseline,
+                                            const struct hazard *hazard,
+                                            struct hazard_report *undone)
 {
     struct hazard_context context = hazard_context_of_scenario(settings->scenario);
-    struct hazard_report undone = {0};
     struct change change;
 
     for (uint32_t cursor = 0; next_change(settings, baseline, &cursor, &change);) {
@@ -341,12 +343,34 @@ bool check_settings_had_issue(const struct check_settings *settings,
         if (before != NULL) {
             hazard_fix_set(&context, &finding.fix, hazard_processes_of(change.key), change.key,
                            before);
-            hazard_report_add(&undone, &finding);
+            hazard_report_add(undone, &finding);
         }
     }
-    context.applied = &undone;
-    bool applies = hazard_applies(&context, hazard);
+    context.applied = undone;
+    return context;
+}
+
+bool check_settings_had_issue(const struct check_settings *settings,
+                              const struct scenario_baseline *baseline, const struct hazard *hazard)
+{
+    struct hazard_report undone = {0};
+    const struct hazard_context before = recall_options(settings, baseline, hazard, &undone);
+    const bool applies = hazard_applies(&before, hazard);
 
     hazard_report_release(&undone);
     return applies;
+}
+
+bool check_settings_may_exceed_limit(const struct check_settings *settings,
+                                     const struct scenario_baseline *baseline)
+{
+    const struct hazard_context after = hazard_context_of_scenario(settings->scenario);
+    struct hazard_report undone = {0};
+    const struct hazard_context before =
+        recall_options(settings, baseline, hazard_of_root(MODEL_ROOT_SINK_TWICE), &undone);
+    const bool may_exceed =
+        hazard_find_limit(&after) != NULL && hazard_retries_unknown_sink(&before, &after);
+
+    hazard_report_release(&undone);
+    return may_exceed;
 }

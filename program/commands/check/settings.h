@@ -40,6 +40,10 @@ void check_settings_json(const struct check_settings *settings,
 bool check_settings_had_issue(const struct check_settings *settings,
                               const struct scenario_baseline *baseline,
                               const struct hazard *hazard);
+// Whether a comment limits duplicate rows, and the options that changed since the baseline can add
+// some that no run shows.
+bool check_settings_may_exceed_limit(const struct check_settings *settings,
+                                     const struct scenario_baseline *baseline);
 
 struct check_undo {
     char **sets; // "PATH=VALUE"

@@ -229,8 +229,8 @@ static const struct config_sink *find_repeated_append(const struct hazard_contex
 static bool has_failed_job_repeated(struct hazard_check *check)
 {
     const struct hazard_context *context = check->context;
-    bool can_leave_rows =
-        hazard_has_repeating_sink(context) || hazard_job_has(&context->job, JOB_APPENDS_ONCE);
+    bool can_leave_rows = hazard_has_repeating_sink(context) || hazard_has_unknown_sink(context) ||
+                          hazard_job_has(&context->job, JOB_APPENDS_ONCE);
     for (const struct config_sink *at = hazard_script(context)->sinks; at != NULL; at = at->next) {
         const struct scenario_connector *sink = config_sink_connector(context->config, at);
         can_leave_rows = can_leave_rows ||

@@ -412,6 +412,19 @@ bool hazard_has_unknown_sink(const struct hazard_context *context)
     return false;
 }
 
+// On Flink 2.x, job recovery lets a sink commit before all its writers have finished.
+bool hazard_retries_unknown_sink(const struct hazard_context *before,
+                                 const struct hazard_context *after)
+{
+    struct hazard_check old = {.context = before};
+    struct hazard_check new = {.context = after};
+
+    return hazard_has_unknown_sink(after) &&
+           ((hazard_ha(&new) != MODEL_HA_NONE && hazard_ha(&old) == MODEL_HA_NONE) ||
+            (hazard_has_restart_strategy(&new) && !hazard_has_restart_strategy(&old)) ||
+            (hazard_version(&new) >= 200 && hazard_recovers(&new) && !hazard_recovers(&old)));
+}
+
 bool hazard_forbids_duplicates(const struct hazard_context *context)
 {
     const bool is_accepted =

@@ -124,7 +124,12 @@ static void stop_fix(struct hazard_check *check)
     // Flink passes the values of both keys to the JVM.
     const char *key =
         can_append(check, KEY_JVM_OPTIONS) ? KEY_JVM_OPTIONS : KEY_DEFAULT_JVM_OPTIONS;
-    if (has_xrs(check) || needs_restart_strategy(check) || !can_append(check, key)) {
+    // Failed drains can be the price of fewer duplicates, which only the runs of a job can weigh.
+    const bool is_weighed =
+        hazard_can_duplicate(&check->context->job) && hazard_forbids_duplicates(check->context);
+
+    if (has_xrs(check) || (needs_restart_strategy(check) && !is_weighed) ||
+        !can_append(check, key)) {
         return;
     }
     struct scenario_flink_value current = hazard_value(check, key);

@@ -59,6 +59,8 @@ job:
        inputs: [{from: w, exchange: pointwise}]}
     - {name: b, parallelism: 12, duration: {values: [[11, 1 min], 40 min]}}
 """
+# Without restarts, the advice for that job would be a decision.
+RESTARTING = {**HA, RECOVERY: 'true', 'restart-strategy.type': 'exponential-delay'}
 FILE_SINK = """version: 1
 name: job
 config-file: config.yaml
@@ -297,7 +299,7 @@ class Commits(Advising):
     def setUp(self):
         super().setUp()
         self.user.write('job.yaml', SKEW)
-        self.user.write('config.yaml', lines({**HA, RECOVERY: 'true'}))
+        self.user.write('config.yaml', lines(RESTARTING))
 
     def test_the_printed_shares_are_those_of_many_runs(self):
         for more in [], ['--set', 'job.stages.b.duration={values: [[11, 1 min], 90 min]}']:
@@ -341,7 +343,7 @@ class Checked(Advising):
 
     def test_the_headline_names_the_most_frequent_problem(self):
         self.user.write('job.yaml', SKEW)
-        self.user.write('config.yaml', lines({**HA, RECOVERY: 'true'}))
+        self.user.write('config.yaml', lines(RESTARTING))
         screen = self.user.run('advise', 'job.yaml', '--config', 'config.yaml', '--no-tune',
                                '--write').stdout
         self.assertRegex(unwrapped(wording.opening(screen)),

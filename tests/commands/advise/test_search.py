@@ -12,6 +12,7 @@ from support import SAFE, Case, unwrapped
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 PAUSE = 'execution.batch.job-recovery.snapshot.min-pause'
 RECOVERY = 'execution.batch.job-recovery.enabled'
+RESUBMISSION = 'kubernetes.operator.job.restart.failed'
 RESTARTS = 'restart-strategy.type'
 TOLERATE = 'high-availability.zookeeper.client.tolerate-suspended-connections'
 ACCEPT = ('--accept', 'SINK-TWICE')
@@ -87,6 +88,10 @@ class Decisions(Case):
     def append(self, name, text):
         self.user.write(name, self.user.read(name) + text)
 
+    def write_job(self, rest, has_ha=True, profile='flink-1.20', source='filesystem'):
+        self.user.write('short.yaml', SHORT_JOB % (profile, source) + rest)
+        self.user.write('short-config.yaml', HA if has_ha else 'high-availability.type: NONE\n')
+
 
 class Search(Decisions):
     def test_a_file_sink_loses_only_the_fixes_that_add_duplicates(self):
@@ -148,7 +153,7 @@ class Search(Decisions):
         advice = self.advise('paused.yaml', '--no-tune')
         self.assertGreater(max(silent for _, silent in advised(advice).values()), 0)
         self.assertRegex(opening(self.text('paused.yaml', '--no-tune')),
-                         r'even if you decline, [\d.]+% of the runs finish with duplicate rows')
+                         r'even if you decline more fixes, [\d.]+% of the runs finish with duplicate rows')
 
     def test_a_job_without_options_opens_with_its_decision(self):
         screen = self.text('rows.yaml', '--no-tune')
@@ -169,11 +174,34 @@ class Search(Decisions):
         self.assertNotIn(f'in {second} instead', costs['NO-RESTART'])
 
 
-class RareOutput(Decisions):
-    def write_job(self, rest, has_ha=True, profile='flink-1.20', source='filesystem'):
-        self.user.write('short.yaml', SHORT_JOB % (profile, source) + rest)
-        self.user.write('short-config.yaml', HA if has_ha else 'high-availability.type: NONE\n')
+class Openings(Decisions):
+    def test_it_has_the_first_duplicates_of_a_failure_type(self):
+        self.write_job(COMMIT % (1, '6 s', 'iceberg-append'))
+        self.assertRegex(opening(self.text('short.yaml', '--no-tune')),
+                         r'[\d.]+% of the runs finish with duplicate rows instead of 0%')
 
+    def test_a_job_that_commits_no_rows_is_not_told_to_keep_its_options(self):
+        self.write_job(COMMIT % (8, '1 s', 'kafka-exactly-once'))
+        self.assertRegex(opening(self.text('short.yaml', '--no-tune')),
+                         r'^short finishes with wrong output in 100% of its runs without any '
+                         r'failure: .*\(KAFKA-EMPTY\)\. Correct that first')
+
+    def test_failed_drains_are_named_as_the_price_of_fewer_duplicates(self):
+        self.write_job(COMMIT % (8, '2 s', 'filesystem'))
+        self.append('short-config.yaml', f'{RECOVERY}: true\n{PAUSE}: 1 s\n')
+        advice = self.advise('short.yaml', '--no-tune')
+        self.assertEqual(options(advice)['env.java.opts.jobmanager'], '-Xrs')
+        self.assertNotIn(RESTARTS, options(advice))
+        self.assertLess(advised(advice)['stopped'][1], written(advice)['stopped'][1] / 5)
+        screen = self.text('short.yaml', '--no-tune')
+        self.assertRegex(opening(screen), r'but \d+% of the runs fail after a node drain instead')
+        self.user.paste(screen, 'short-config.yaml')
+        self.append('short-config.yaml', advice['decide']['keep_comments'])
+        self.user.run('lint', 'short.yaml')
+        self.assertEqual(self.advise('short.yaml', '--no-tune')['lines'], [])
+
+
+class RareOutput(Decisions):
     def test_a_rise_that_200_runs_leave_in_doubt_needs_consent(self):
         self.write_job(COMMIT % (1, '10 s', 'iceberg-append'))
         advice = self.advise('short.yaml', '--no-tune')
@@ -224,6 +252,27 @@ class UnknownSink(Decisions):
         self.assertIn(RESTARTS, options(self.advise(*words, *script,
                                                     '--set=job.stages.sum.sink=jdbc-upsert')))
 
+    def test_on_flink_2_it_gets_job_recovery_only_with_consent(self):
+        self.user.write('restarts.yaml', f'{HA}{RESTARTS}: exponential-delay\n')
+        words = ('job.yaml', '--config=restarts.yaml', '--overlay=clickhouse.sql', '--no-tune')
+        self.assertIn(RECOVERY, options(self.advise(*words, '--set=profile=flink-1.20')))
+        self.assertNotIn(RECOVERY, options(self.advise(*words, '--set=profile=flink-2.2')))
+        self.assertIn(RECOVERY, options(self.advise(*words, '--set=profile=flink-2.2', *ACCEPT)))
+
+    def test_the_operator_must_not_submit_its_failed_job_again(self):
+        self.user.write('operator.yaml', f'{HA}{RESUBMISSION}: true\n')
+        advice = self.advise('job.yaml', '--config=operator.yaml', '--overlay=clickhouse.sql',
+                             '--no-tune')
+        self.assertEqual(options(advice)[RESUBMISSION], 'false')
+
+    def test_check_cannot_tell_whether_restarts_keep_its_limit(self):
+        self.append('job.yaml', 'config-file: [no-restart.yaml, clickhouse.sql]\n')
+        self.append('no-restart.yaml', '# recoup: limit SINK-TWICE until 2099-01-01, no more\n')
+        self.user.run('bless', 'job.yaml', '--why=Today.')
+        self.user.run('check', 'job.yaml')
+        self.append('no-restart.yaml', f'{RESTARTS}: exponential-delay\n')
+        self.assertIn('limits SINK-TWICE', self.user.run('check', 'job.yaml', codes=(4,)).stdout)
+
     def test_it_holds_back_the_same_without_a_job(self):
         words = ('--config', 'no-restart.yaml', '--overlay', 'clickhouse.sql')
         self.assertNotIn(RESTARTS, options(self.advise(*words)))
@@ -258,6 +307,13 @@ class Limit(Decisions):
         for words in (), ACCEPT:
             advice = self.advise('rows.yaml', '--no-tune', *words)
             self.assertEqual((advice['lines'], advice['decide']), ([], None))
+
+    def test_accept_names_the_comments_that_still_hold_fixes_back(self):
+        self.decline()
+        self.user.write('no-restart.yaml', re.sub('.*limit SINK-TWICE.*\n', '',
+                                                  self.user.read('no-restart.yaml')))
+        self.assertIn('still hold fixes back',
+                      unwrapped(self.text('rows.yaml', '--no-tune', *ACCEPT)))
 
     def test_no_other_rule_can_be_limited(self):
         self.append('no-restart.yaml', '# recoup: limit NO-RESTART until 2099-01-01, why not\n')
