@@ -59,24 +59,25 @@ int cli_complain_sweep(const struct scenario_sweep *sweep, int error)
     return scenario_or_exit(error) == SCENARIO_OK ? CLI_DONE : CLI_USAGE;
 }
 
-// How many runs follow depends on their results. These are the medians of generated jobs, in cells.
+// How many runs follow depends on their results. These counts are those of a few typical jobs.
 static void expect_runs(struct cli_many *many, const struct scenario *scenario)
 {
-    static const struct {
-        uint32_t fixes, sweep, advice;
-    } plain = {4, 30, 50}, with_sink = {4, 55, 250};
+    static const struct expectation {
+        uint32_t cell; // the default runs of one
+        uint32_t fixes, tuning, sweep, advice;
+    } plain = {ADVISE_RUNS, 160, 600, 1300, 5800},
+      with_sink = {ADVISE_MANY_RUNS, 160, 1300, 2200, 22000};
     const struct hazard_context context = hazard_context_of_scenario(scenario);
-    const bool has_sink = hazard_can_duplicate(&context.job);
-    const struct cli_arguments *arguments = many->arguments;
-    const uint64_t before =
-        (has_sink ? with_sink : plain).fixes + (cli_arguments_value(arguments, "no-tune") == NULL
-                                                    ? (has_sink ? with_sink : plain).sweep
-                                                    : 0);
+    const struct expectation *usual = hazard_can_duplicate(&context.job) ? &with_sink : &plain;
+    const uint64_t cell = many->runs > usual->cell ? many->runs : usual->cell;
+    const bool advises = !cli_command_is(many->arguments->command, "sweep");
+    const uint64_t searched = !advises ? usual->sweep
+                              : cli_arguments_value(many->arguments, "no-tune") == NULL
+                                  ? usual->tuning
+                                  : 0;
 
-    if (!cli_command_is(arguments->command, "sweep")) {
-        many->runs_after_sweep = (uint64_t)(has_sink ? with_sink : plain).advice * many->runs;
-    }
-    many->progress.later = before * many->runs + many->runs_after_sweep;
+    many->runs_after_sweep = advises ? usual->advice * cell / usual->cell : 0;
+    many->progress.later = (usual->fixes + searched) * cell / usual->cell + many->runs_after_sweep;
     many->progress.is_estimated = true;
 }
 

@@ -120,7 +120,7 @@ class StoredSweeps(Case):
         part = self.recoup(*question, codes=(4,))
         self.recoup(*sweep)
         whole = self.recoup(*question)
-        for words in ('Recommended', '1 s best', "--set 'min-pause=1 s'"):
+        for words in ('Recommended', "--set 'min-pause=1 s'"):
             self.assertIn(words, whole)
             self.assertNotIn(words, part)
 

@@ -347,7 +347,9 @@ class Idle(Case):
         self.job(CRASH)
         for name, pause in (('a.yaml', '1 s'), ('b.yaml', '2 s'), ('c.yaml', '3 s')):
             self.configure(ADVISED | {PAUSE: pause}, name)
-        words = ('job.yaml', '--vary', 'config-file=a.yaml,b.yaml', '--runs', 2, '--config')
+        # Without a second axis, the configuration of --config would be the base of a comparison.
+        words = ('job.yaml', '--vary', 'config-file=a.yaml,b.yaml', '--vary', 'flush-interval=1s',
+                 '--runs', 2, '--config')
         self.sweep(*words, 'c.yaml')
         self.assertRegex(self.errors, 'no run uses .*c.yaml')
         self.sweep(*words, 'a.yaml')

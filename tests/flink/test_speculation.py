@@ -145,7 +145,7 @@ class Sweep(Speculation):
             words = ('job.yaml', '--vary', BASELINE + 'multiplier=1.2', f'--failure={failure}',
                      f'--db={failure}.db')
             screen = self.screen('sweep', *words)
-            self.assertIn('1.2 recommended', screen)
+            self.assertIn('1.2 best', screen)
             self.assertIn('Failed Duration Change', screen)
             self.assertEqual('No fault' in screen, failure == 'crash')
         advice = self.screen('advise', *words)

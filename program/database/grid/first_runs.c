@@ -45,6 +45,7 @@ static void keep_first(struct grid *owner, struct grid_point *point)
         }
     }
     point->runs = runs;
+    point->n_omitted_runs += point->n_runs - n;
     point->n_runs = n;
     point->has_fewer_runs = false;
     grid_summarize_point(point);

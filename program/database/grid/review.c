@@ -262,7 +262,7 @@ void grid_describe_violations(const struct grid *grid, const struct grid_point *
 
     if (code == SQLITE_OK) {
         run_violations_describe(review.restored ? &review.context : NULL, point->violations,
-                                point->n_violations, point->n_runs, lines);
+                                point->n_violations, point->n_runs + point->n_omitted_runs, lines);
     } else {
         util_fatal(sqlite3_errstr(code));
     }

@@ -9,7 +9,7 @@
 #include "database/query.h"
 #include "tuning/runner/parts.h"
 
-#define CONTENDERS_ONE_IN 6u // of the points of a race, in a typical sweep
+#define CONTENDERS_ONE_IN 6u // of the points of a race; a rough share
 
 void sweep_remark(struct sweep_runner *runner, const char *format, ...)
 {

@@ -202,6 +202,22 @@ static size_t find_largest(const struct selection *selection, struct span *span,
     return i;
 }
 
+// The next sentence names only the values that the best row changes.
+static void describe_largest_setting(const struct ranking *t, uint32_t axis, struct util_text *text)
+{
+    const struct grid *grid = t->grid;
+    const uint32_t value = grid->points[t->center].values[axis];
+    char words[UTIL_UNITS_SIZE];
+
+    util_shown(text, grid_axis_title(&grid->axes[axis]));
+    util_text_add(text, " has the largest effect");
+    if (t->center != grid->fixed && value == grid->points[grid->fixed].values[axis]) {
+        util_text_add(text, ", but no value is better than ");
+        util_shown(text, grid_value(&grid->axes[axis], value, words));
+    }
+    util_text_add(text, ". ");
+}
+
 void selection_describe_effect(const struct selection *selection, struct util_text *text)
 {
     struct span span;
@@ -220,8 +236,9 @@ void selection_describe_effect(const struct selection *selection, struct util_te
 
     // The ends of a setting's range say little. Its best value is compared with the current one.
     if (!axis->is_condition && span.grid->fixed != GRID_NONE) {
-        util_shown(text, is_largest ? grid_axis_title(axis) : "");
-        util_text_add(text, is_largest ? " has the largest effect. " : "");
+        if (is_largest) {
+            describe_largest_setting(&selection->rankings[selection->shown], span.axis, text);
+        }
         return;
     }
     util_text_add(text, selection->grid->has_fixes ? "With the fixes, " : "");

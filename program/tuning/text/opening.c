@@ -147,12 +147,21 @@ void selection_describe_fixes(const struct selection *selection, struct util_tex
 
 // --- values that fail ----------------------------------------------------------------------------
 
+static double failed_share(const struct grid_point *point)
+{
+    const struct choice_cell cell = ranking_count(point);
+
+    return choice_share(&cell, cell.failed);
+}
+
 void selection_describe_failing_value(const struct selection *selection, struct util_text *text)
 {
     const struct ranking *t = &selection->rankings[selection->shown];
     const struct grid_point *best = &t->grid->points[t->center];
     const struct grid_point *worst = NULL;
-    double highest = 0;
+    // The gain of the best row names the failed runs of the current values.
+    double highest =
+        t->grid->fixed != GRID_NONE ? failed_share(&t->grid->points[t->grid->fixed]) : 0;
 
     for (uint32_t i = 0; i < t->grid->n_points; i++) {
         const struct rating_change failed =
@@ -161,7 +170,6 @@ void selection_describe_failing_value(const struct selection *selection, struct 
         // The default sweep tries values that a rule rejects, and nobody has asked for those.
         const bool is_asked = !t->grid->is_stepwise || t->rows[i].rule == NULL;
 
-        // The gain of the best row names the failed runs of the current values.
         if (ranking_is_in_grid(t->grid, i) && i != t->grid->fixed && is_asked &&
             failed.state == CLAIM_WORSE && failed.after > highest) {
             highest = failed.after;
@@ -185,6 +193,15 @@ bool point_writes_log(const struct grid_point *point)
     return point->all[GRID_BYTES].n > 0 && point->all[GRID_BYTES].mean > 0;
 }
 
+// The compared file of a point of the shown condition.
+static uint32_t file_of(const struct selection *selection, uint32_t point)
+{
+    const struct grid *whole = selection->grid;
+
+    return whole->points[whole->conditions[selection->shown].points[point]]
+        .values[selection->comparison.axis];
+}
+
 void selection_describe_assumptions(const struct selection *selection, struct util_text *text)
 {
     const struct ranking *t = &selection->rankings[selection->shown];
@@ -200,7 +217,12 @@ void selection_describe_assumptions(const struct selection *selection, struct ut
         findings.assumed_storage.size > 0) {
         const char *storage = util_text_string(&findings.assumed_storage);
 
-        util_text_format(text, " The event log is assumed to be on %.*s (--set storage=%s).",
+        if (selection->comparison.grid != NULL) {
+            util_text_add(text, " In the column \"");
+            comparison_name_file(&selection->comparison, file_of(selection, own), text);
+        }
+        util_text_format(text, "%s event log is assumed to be on %.*s (--set storage=%s).",
+                         selection->comparison.grid != NULL ? "\", the" : " The",
                          (int)strcspn(storage, "\n"), storage,
                          strncmp(storage, "HDFS", strlen("HDFS")) == 0 ? "NAME" : "hdfs");
     }

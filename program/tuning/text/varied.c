@@ -209,9 +209,7 @@ void selection_describe_best(const struct selection *selection, struct util_text
     if (t->best != grid->fixed) {
         util_text_add(text, "The best configuration has ");
         ranking_describe_values(
-            grid, best,
-            grid->is_stepwise && grid->fixed != GRID_NONE ? &grid->points[grid->fixed] : NULL, " ",
-            text);
+            grid, best, grid->fixed != GRID_NONE ? &grid->points[grid->fixed] : NULL, " ", text);
     } else if (has_own_values(grid, NULL)) {
         util_text_add(text, "The current values are best: ");
         describe_best_values(t, text);

@@ -88,8 +88,8 @@ class Statements(unittest.TestCase):
         self.write(CRASH, f'{FAILURES}, {SETTINGS}', seeds='independent')
         self.screen('sweep', 'study.yaml')
         screen = self.screen('recommend', 'study.db', '--where', 'failure == node-loss')
-        self.assertIn('lost work unclear', screen)
-        self.assertNotIn('less lost work', screen)
+        self.assertIn('No swept value clearly changes the lost work', screen)
+        self.assertNotIn('less work', screen)
 
 
 if __name__ == '__main__':

@@ -13,7 +13,7 @@
 
 #define ITEM_WALL_NS INT64_C(900000000000) // 15 min
 
-// The medians of generated jobs.
+// Rough counts, which only the progress uses.
 #define OWN_ADVICE_CELLS 40u    // that advise one job alone
 #define SHARED_ADVICE_CELLS 40u // of each job, for the common advice and its table
 
