@@ -65,6 +65,7 @@ static struct delay_test test_restart_delay(struct proposal *proposal, unsigned 
 }
 
 // Many jobs gain about as much as a clear change needs, and the seed should not decide for them.
+// Within a narrow interval, neither answer is much better, so it is not worth more runs.
 static bool is_close_call(struct advise_job *job, const struct delay_test *gain)
 {
     const enum scenario_failure_type lost = SCENARIO_FAILURE_WORKER_LOST;
@@ -73,7 +74,8 @@ static bool is_close_call(struct advise_job *job, const struct delay_test *gain)
             .costs[RUN_COST_EFFECTIVE_DELAY];
     const double limit_ns = -STATS_CLEAR_SHARE * fabs(change.baseline_mean);
 
-    return change.any && change.interval.low < limit_ns && change.interval.high > limit_ns;
+    return change.any && change.interval.low < limit_ns && change.interval.high > limit_ns &&
+           change.interval.high - change.interval.low > -limit_ns;
 }
 
 // The delay gains only if subtasks are long, and every other restart pays for it.
