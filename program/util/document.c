@@ -11,22 +11,21 @@
 
 #define LABEL_COLUMNS 9u
 
-void document_add(struct document *document, enum document_kind kind, enum document_length from,
+void document_add(struct document *document, enum document_kind kind, enum document_level level,
                   const char *label, struct util_text *text)
 {
     if (text->size > 0) {
         UTIL_ARRAY_RESERVE(document->blocks, document->capacity, document->n_blocks + 1);
         document->blocks[document->n_blocks++] =
             (struct document_block){.kind = kind,
-                                    .from = from,
-                                    .to = DOCUMENT_VERBOSE,
+                                    .level = level,
                                     .label = util_strdup(label != NULL ? label : ""),
                                     .text = util_strdup(util_text_string(text))};
     }
     util_text_release(text);
 }
 
-void document_format(struct document *document, enum document_kind kind, enum document_length from,
+void document_format(struct document *document, enum document_kind kind, enum document_level level,
                      const char *format, ...)
 {
     struct util_text text = {0};
@@ -35,7 +34,7 @@ void document_format(struct document *document, enum document_kind kind, enum do
     va_start(arguments, format);
     util_text_arguments(&text, format, arguments);
     va_end(arguments);
-    document_add(document, kind, from, NULL, &text);
+    document_add(document, kind, level, NULL, &text);
 }
 
 void document_add_colored(struct document *document, enum document_kind kind, const char *label,
@@ -43,16 +42,9 @@ void document_add_colored(struct document *document, enum document_kind kind, co
 {
     const uint32_t index = document->n_blocks;
 
-    document_add(document, kind, DOCUMENT_SHORTEST, label, text);
+    document_add(document, kind, DOCUMENT_ALWAYS, label, text);
     if (index < document->n_blocks) {
         document->blocks[index].color = color;
-    }
-}
-
-void document_limit(struct document *document, uint32_t first, enum document_length to)
-{
-    for (uint32_t i = first; i < document->n_blocks; i++) {
-        document->blocks[i].to = to;
     }
 }
 
@@ -62,17 +54,15 @@ void document_append(struct document *document, const struct document *other, ui
     for (uint32_t i = first; i < end; i++) {
         const struct document_block *block = &other->blocks[i];
         struct util_text text = {0};
-        const uint32_t index = document->n_blocks;
 
         util_text_add(&text, block->text);
-        document_add(document, block->kind, block->from, block->label, &text);
-        document_limit(document, index, block->to);
+        document_add(document, block->kind, block->level, block->label, &text);
     }
 }
 
-bool document_shows(const struct document_block *block, enum document_length length)
+bool document_shows(const struct document_block *block, bool is_verbose)
 {
-    return block->from <= length && length <= block->to;
+    return block->level != (is_verbose ? DOCUMENT_BRIEF : DOCUMENT_VERBOSE);
 }
 
 const char *document_kind_name(enum document_kind kind)
@@ -186,13 +176,12 @@ static bool follows_closely(enum document_kind previous, enum document_kind next
 
 void document_print(const struct document *document, struct util_page *page)
 {
-    const enum document_length length = page->style.verbose ? DOCUMENT_VERBOSE : DOCUMENT_FULL;
     enum document_kind previous = DOCUMENT_LEAD;
 
     for (uint32_t i = 0; i < document->n_blocks; i++) {
         const struct document_block *block = &document->blocks[i];
 
-        if (document_shows(block, length)) {
+        if (document_shows(block, page->style.verbose)) {
             util_text_add(page->text, follows_closely(previous, block->kind) ? "" : "\n");
             print_block(
                 block, document->label_columns > 0 ? document->label_columns : LABEL_COLUMNS, page);

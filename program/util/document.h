@@ -28,12 +28,16 @@ enum document_kind {
     DOCUMENT_KINDS
 };
 
-// A screen has DOCUMENT_FULL, or DOCUMENT_VERBOSE with --verbose. Databases store these numbers.
-enum document_length { DOCUMENT_SHORTEST = 0, DOCUMENT_FULL = 5, DOCUMENT_VERBOSE = 6 };
+// The screens that have a block.
+enum document_level {
+    DOCUMENT_ALWAYS,
+    DOCUMENT_BRIEF,  // only without --verbose
+    DOCUMENT_VERBOSE // only with it
+};
 
 struct document_block {
     enum document_kind kind;
-    enum document_length from, to; // the lengths that have it
+    enum document_level level;
     char *label, *text;
     enum util_color color; // on a terminal, in place of that of its kind; it is not stored
 };
@@ -44,26 +48,23 @@ struct document { // starts zeroed
     uint32_t label_columns; // on a terminal; 0 leaves room for labels of 8 characters
 };
 
-// Appends a block that every length from `from` on has, and releases `text`. An empty text adds
-// nothing. `label` may be NULL.
-void document_add(struct document *document, enum document_kind kind, enum document_length from,
+// Appends a block, and releases `text`. An empty text adds nothing. `label` may be NULL.
+void document_add(struct document *document, enum document_kind kind, enum document_level level,
                   const char *label, struct util_text *text);
 // The same for a text that is formatted as by printf, without a label.
-void document_format(struct document *document, enum document_kind kind, enum document_length from,
+void document_format(struct document *document, enum document_kind kind, enum document_level level,
                      const char *format, ...) __attribute__((format(printf, 4, 5)));
-// The same as document_add for a block that all lengths have, in a colour.
+// The same as document_add for a block that is always shown, in a colour.
 void document_add_colored(struct document *document, enum document_kind kind, const char *label,
                           enum util_color color, struct util_text *text);
-// Limits the blocks from the index `first` on to the lengths up to `to`.
-void document_limit(struct document *document, uint32_t first, enum document_length to);
 // Appends copies of the blocks of another document, from the index `first` up to `end`.
 void document_append(struct document *document, const struct document *other, uint32_t first,
                      uint32_t end);
-// Whether a block belongs to a length.
-bool document_shows(const struct document_block *block, enum document_length length);
+// Whether a screen with or without --verbose has a block.
+bool document_shows(const struct document_block *block, bool is_verbose);
 // The name under which a kind is stored.
 const char *document_kind_name(enum document_kind kind);
-// Prints a document in the length that the page's style asks for.
+// Prints a document with the blocks that the page's style asks for.
 void document_print(const struct document *document, struct util_page *page);
 // Appends a document as for a terminal, and releases it.
 void document_finish(struct document *document, const struct util_style *style,
@@ -71,7 +72,7 @@ void document_finish(struct document *document, const struct util_style *style,
 // Appends a block as HTML or Markdown, with its text escaped.
 void document_markup_block(const struct document_block *block, enum document_markup markup,
                            struct util_text *text);
-// Appends all blocks of a document's greatest length in that way, and releases it.
+// Appends the blocks of the verbose screen in that way, and releases it.
 void document_finish_markup(struct document *document, enum document_markup markup,
                             struct util_text *text);
 // Frees the blocks. Accepts a zeroed document.

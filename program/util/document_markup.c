@@ -146,7 +146,7 @@ void document_finish_markup(struct document *document, enum document_markup mark
                             struct util_text *text)
 {
     for (uint32_t i = 0; i < document->n_blocks; i++) {
-        if (document_shows(&document->blocks[i], DOCUMENT_VERBOSE)) {
+        if (document_shows(&document->blocks[i], true)) {
             document_markup_block(&document->blocks[i], markup, text);
         }
     }

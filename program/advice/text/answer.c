@@ -98,7 +98,7 @@ static void add_unmeasured(const struct advice *advice, struct document *documen
     }
     text.size -= text.size > 0; // the last space
     hazard_print_incomplete(config_missing(context->config), &text);
-    document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &text);
 }
 
 static void add_not_modelled(const struct advice *advice, struct document *document)
@@ -113,7 +113,7 @@ static void add_not_modelled(const struct advice *advice, struct document *docum
         util_shown(&text, scenario->not_modelled[i]);
     }
     util_text_add(&text, text.size > 0 ? "." : "");
-    document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &text);
 }
 
 static void add_warnings(const struct advice *advice, struct document *document)
@@ -123,7 +123,7 @@ static void add_warnings(const struct advice *advice, struct document *document)
     struct util_page page;
 
     if (overrides != NULL && overrides->text != NULL && advice->job.scenario.cluster == NULL) {
-        document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
+        document_format(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS,
                         "Only the Flink options in the recorded job are known. For advice on your "
                         "cluster's configuration, pass it with --config: a file, or the URL of "
                         "the JobManager.");
@@ -137,12 +137,12 @@ static void add_warnings(const struct advice *advice, struct document *document)
         if (finding->warning != NULL) {
             util_text_format(&text, "%s%s", text.size > 0 ? " " : "", finding->warning);
         }
-        document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+        document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &text);
     }
     util_page_init(&page, &text, &(struct util_style){.width = 80});
     for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
         if (advice_is_blocking(advice, &advice->risks.findings[i])) {
-            document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, "%s",
+            document_format(document, DOCUMENT_LEAD, DOCUMENT_ALWAYS, "%s",
                             lead_of_blocker(advice->risks.findings[i].held_by));
             hazard_print_finding(&advice->job.context, &advice->risks.findings[i], &page);
             advice_add_page(&page, document);
@@ -179,7 +179,7 @@ void advice_add_answer(const struct advice *advice, const char *subject, struct 
     if (advice->job.input.path == NULL) {
         describe_without_job(advice, &text);
     } else if (!advice_has_runs(advice)) {
-        document_format(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST,
+        document_format(document, DOCUMENT_ANSWER, DOCUMENT_ALWAYS,
                         "No recommendation, because the runs were interrupted.");
         return;
     } else if (advice_opens_with_decision(advice)) {
@@ -187,10 +187,10 @@ void advice_add_answer(const struct advice *advice, const char *subject, struct 
     } else {
         advice_describe_opening(advice, subject, &text);
     }
-    document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_ANSWER, DOCUMENT_ALWAYS, NULL, &text);
     describe_late_runs(advice, &text);
     describe_cut_off(advice, &text);
-    document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &text);
     if (advice->job.input.path != NULL) {
         add_unmeasured(advice, document);
     }

@@ -104,7 +104,7 @@ void advice_add_months(const struct advice *advice, const struct util_style *sty
                                                        &advice->rows[row_at(i)].month, NULL};
         }
     }
-    advice_monthly_add_table(&advice->job.input, rows, n_rows, n_rows, style, DOCUMENT_SHORTEST,
+    advice_monthly_add_table(&advice->job.input, rows, n_rows, n_rows, style, DOCUMENT_ALWAYS,
                              document);
 }
 

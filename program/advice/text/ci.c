@@ -128,7 +128,7 @@ static void add_verdict(const struct advice *advice, struct document *document)
     util_text_format(&text,
                      " %s `recoup bless JOB --why TEXT` once, and `recoup check JOB` in CI.",
                      verdict == UTIL_PASS ? "Run" : "When that is settled, run");
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "CI", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "CI", &text);
 }
 
 static void add_comments(const struct advice *advice, struct document *document)
@@ -144,8 +144,8 @@ static void add_comments(const struct advice *advice, struct document *document)
         util_shown(&lead, hazard_allowance_path(&advice->job.context));
         util_text_char(&lead, ':');
     }
-    document_add(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, NULL, &lead);
-    document_add(document, DOCUMENT_CODE, DOCUMENT_SHORTEST, NULL, &code);
+    document_add(document, DOCUMENT_LEAD, DOCUMENT_ALWAYS, NULL, &lead);
+    document_add(document, DOCUMENT_CODE, DOCUMENT_ALWAYS, NULL, &code);
 }
 
 static void add_expectation(const struct advice *advice, struct document *document)
@@ -162,8 +162,8 @@ static void add_expectation(const struct advice *advice, struct document *docume
                      scenario->expects ? "extend expect in" : "add to");
     util_shown(&lead, scenario->path);
     util_text_add(&lead, scenario->expects ? " by:" : ":");
-    document_add(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, NULL, &lead);
-    document_format(document, DOCUMENT_CODE, DOCUMENT_SHORTEST, "%sallow: [%s]%s\n",
+    document_add(document, DOCUMENT_LEAD, DOCUMENT_ALWAYS, NULL, &lead);
+    document_format(document, DOCUMENT_CODE, DOCUMENT_ALWAYS, "%sallow: [%s]%s\n",
                     scenario->expects ? "" : "expect: {", outcomes, scenario->expects ? "" : "}");
 }
 

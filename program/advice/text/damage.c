@@ -76,7 +76,7 @@ static void add_size(const struct advice *advice, struct document *document)
         util_shown(&text, unsimulated);
         util_text_char(&text, '.');
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Damage", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Damage", &text);
 }
 
 // --- its remedy ----------------------------------------------------------------------------------
@@ -167,7 +167,7 @@ void advice_add_damage(const struct advice *advice, struct document *document)
     if (!advice_asks_to_decide(advice) && !advice->prefers_compaction) {
         advice_describe_remedy(advice, &text);
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Remedy", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Remedy", &text);
 }
 
 void advice_damage_json(const struct advice_damage *damage, struct util_json *json)

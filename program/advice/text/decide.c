@@ -264,7 +264,7 @@ void advice_add_question(const struct advice *advice, enum document_kind kind,
     struct util_text text = {0};
 
     describe_question(advice, &text);
-    document_add(document, kind, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, kind, DOCUMENT_ALWAYS, NULL, &text);
     advice_add_decision_table(advice, document);
     advice_describe_remedy(advice, &text);
     if (hazard_has_unknown_sink(&advice->job.context) && text.size == 0) {
@@ -276,12 +276,12 @@ void advice_add_question(const struct advice *advice, enum document_kind kind,
         util_text_add(&text, " Its copying is not simulated. For its options, run:");
         advice_add_offer(advice, ADVICE_COMPACTED, NULL, &text, document);
     }
-    document_add(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS, NULL, &text);
     util_text_add(&text, "If duplicates do no harm, run:");
     advice_add_offer(advice, advice->with_duplicates, NULL, &text, document);
     advice_offer_fewer_duplicates(advice, document);
     describe_declining(advice, &text);
-    document_add(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS, NULL, &text);
 }
 
 void advice_add_decision(const struct advice *advice, struct document *document)

@@ -168,7 +168,7 @@ void advice_add_further_gains(const struct advice *advice, struct document *docu
             describe_saving(advice, &advice->alternatives[best], &text);
         }
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Further", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Further", &text);
 }
 
 static void describe_usual_bytes(const struct stats_difference *bytes, struct util_text *text)

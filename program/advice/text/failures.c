@@ -42,13 +42,13 @@ static void add_worse(const struct advice *advice, struct document *document)
         }
     }
     util_text_add(&text, text.size > 0 ? "." : "");
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, WORSE_MARK, &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, WORSE_MARK, &text);
     if (advice_adds_delay(advice, SCENARIO_FAILURE_WORKER_NODE_LOST)) {
         util_text_add(&text, "To wait less for a lost node: recoup help SILENT-HOST");
     } else if (advice_adds_delay(advice, SCENARIO_FAILURE_WORKER_LOST) && advice->n_remedies == 0) {
         util_text_add(&text, "For lost TaskManagers, see: recoup help WORKER-LOST");
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Delay", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Delay", &text);
 }
 
 // --- the tables ----------------------------------------------------------------------------------
@@ -236,7 +236,7 @@ static void add_table(const struct advice *advice, const struct table *table, co
         }
     }
     util_text_char(&text, '\n');
-    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, alignment, &text);
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_ALWAYS, alignment, &text);
 }
 
 static struct table describe_main_table(const struct advice *advice)
@@ -284,7 +284,7 @@ static void add_bound(const struct advice *advice, struct document *document)
         util_text_format(&text, "\"%s\" may be up to %s where it shows 0%% (95%% confidence).",
                          advice_head_output(advice), advice_percent(bound).text);
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Margin", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Margin", &text);
 }
 
 // ZooKeeper's client gives up after two thirds of a session, and its last ping can be a third ago.
@@ -314,7 +314,7 @@ static void add_pause(const struct advice *advice, struct document *document)
                      " s, and repeat recoup advise with --set ha.session-granted-max=%" PRId64 "s.",
                      util_duration(time, granted_ns), needed_ns / NS_PER_S, needed_ns / NS_PER_S);
     // An expired session can lose all finished work, whatever the options are.
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Pause", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Pause", &text);
 }
 
 void advice_add_failures(const struct advice *advice, struct document *document)

@@ -71,7 +71,7 @@ static void add_row(const struct month_table *table, const struct advice_month_r
                      row->condition != NULL ? row->condition : "");
 }
 
-static void add_table(const struct month_table *table, enum document_length from,
+static void add_table(const struct month_table *table, enum document_level level,
                       struct document *document)
 {
     const bool are_remedies = table->rows[0].condition != NULL;
@@ -96,7 +96,7 @@ static void add_table(const struct month_table *table, enum document_length from
     for (uint32_t i = 0; i < table->n_rows; i++) {
         add_row(table, &table->rows[i], &text);
     }
-    document_add(document, DOCUMENT_TABLE, from, alignment, &text);
+    document_add(document, DOCUMENT_TABLE, level, alignment, &text);
 }
 
 static bool fits(const struct month_table *table)
@@ -105,7 +105,7 @@ static bool fits(const struct month_table *table)
     struct util_text printed = {0};
     uint32_t column = 0;
 
-    add_table(table, DOCUMENT_SHORTEST, &document);
+    add_table(table, DOCUMENT_ALWAYS, &document);
     document_finish(&document, table->style, &printed);
     for (const char *at = util_text_string(&printed); *at != '\0' && column <= TABLE_COLUMNS_MAX;
          at++) {
@@ -134,7 +134,7 @@ static void make_fit(struct month_table *table)
 
 void advice_monthly_add_table(const struct advise_input *input, const struct advice_month_row *rows,
                               uint32_t n_rows, uint32_t n_shown, const struct util_style *style,
-                              enum document_length from, struct document *document)
+                              enum document_level level, struct document *document)
 {
     const bool are_remedies = rows[0].condition != NULL;
     struct month_table table = {
@@ -158,7 +158,7 @@ void advice_monthly_add_table(const struct advise_input *input, const struct adv
             totals[ADVISE_TOTAL_ADDED_SLOT_NS] > 0.01 * totals[ADVISE_TOTAL_LOST_NS];
     }
     make_fit(&table);
-    add_table(&table, from, document);
+    add_table(&table, level, document);
 }
 
 // --- sentences -----------------------------------------------------------------------------------
@@ -209,7 +209,7 @@ void advice_monthly_add_warning(const struct advise_input *input, const char *su
         }
     }
     if (amounts.size > 0 && before->runs > 0) {
-        document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
+        document_format(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS,
                         "At your rates, %s %s more per month: %s.", subject,
                         is_clear ? "costs" : "may cost", util_text_string(&amounts));
     }

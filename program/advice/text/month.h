@@ -24,7 +24,7 @@ struct advice_month_row {
 // room.
 void advice_monthly_add_table(const struct advise_input *input, const struct advice_month_row *rows,
                               uint32_t n_rows, uint32_t n_shown, const struct util_style *style,
-                              enum document_length from, struct document *document);
+                              enum document_level level, struct document *document);
 // Appends a warning if a month with `subject`, such as "the advice", costs more money, slot time or
 // delay than one with the current configuration.
 void advice_monthly_add_warning(const struct advise_input *input, const char *subject,

@@ -83,9 +83,9 @@ void advice_add_offer(const struct advice *advice, enum advice_row_id id, const 
 
     advice_describe_command(advice, id, &command);
     wrap_command(util_text_string(&command), &lines);
-    document_add(document, label != NULL ? DOCUMENT_NOTE : DOCUMENT_LEAD, DOCUMENT_SHORTEST, label,
+    document_add(document, label != NULL ? DOCUMENT_NOTE : DOCUMENT_LEAD, DOCUMENT_ALWAYS, label,
                  lead);
-    document_add(document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, NULL, &lines);
+    document_add(document, DOCUMENT_COMMAND, DOCUMENT_ALWAYS, NULL, &lines);
     util_text_release(&command);
 }
 
@@ -219,8 +219,8 @@ void advice_offer_fewer_duplicates(const struct advice *advice, struct document 
     util_text_add(&lead, " To accept only that, add this line to ");
     util_shown(&lead, hazard_allowance_path(context));
     util_text_add(&lead, " before you run the command:");
-    document_add(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, NULL, &lead);
-    document_format(document, DOCUMENT_CODE, DOCUMENT_SHORTEST, "%s\n", comment);
+    document_add(document, DOCUMENT_LEAD, DOCUMENT_ALWAYS, NULL, &lead);
+    document_format(document, DOCUMENT_CODE, DOCUMENT_ALWAYS, "%s\n", comment);
 }
 
 // Whether the user has chosen against duplicates with this comment.
@@ -295,7 +295,7 @@ static void warn_of_declining(const struct advice *advice, struct document *docu
         util_shown(&text, kept->path);
         util_text_add(&text, " still hold fixes back. Delete them, and repeat this command.");
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Choice", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Choice", &text);
 }
 
 void advice_add_offers(const struct advice *advice, struct document *document)

@@ -502,7 +502,7 @@ static void add_history(const struct advice *advice, struct document *document)
         run_describe_basis(&advice->job.scenario.config, after->costs[RUN_COST_FAULTLESS].max,
                            &text);
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "History", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "History", &text);
 }
 
 void advice_add_remains(const struct advice *advice, struct document *document)
@@ -523,6 +523,6 @@ void advice_add_remains(const struct advice *advice, struct document *document)
             text.size = size;
         }
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Remains", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Remains", &text);
     add_history(advice, document);
 }

@@ -156,7 +156,7 @@ static void add_step_list(const struct advice *advice, struct document *document
 
         describe_step(advice, i, ' ', &text);
         list_keys(advice, i, &text);
-        document_add(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, NULL, &text);
+        document_add(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS, NULL, &text);
     }
 }
 
@@ -189,17 +189,16 @@ struct options {
 static void add_code(const char *lines, struct document *document)
 {
     for (const char *end; (end = strstr(lines, "\n\n")) != NULL; lines = end + 2) {
-        document_format(document, DOCUMENT_CODE, DOCUMENT_SHORTEST, "%.*s", (int)(end + 1 - lines),
+        document_format(document, DOCUMENT_CODE, DOCUMENT_ALWAYS, "%.*s", (int)(end + 1 - lines),
                         lines);
     }
-    document_format(document, DOCUMENT_CODE, DOCUMENT_SHORTEST, "%s", lines);
+    document_format(document, DOCUMENT_CODE, DOCUMENT_ALWAYS, "%s", lines);
 }
 
 static void add_part(void *context, enum hazard_part part, const char *label, const char *words)
 {
     struct options *options = context;
     struct document *document = options->document;
-    const uint32_t first = document->n_blocks;
     struct util_text text = {0};
 
     if (part == HAZARD_PART_CODE) {
@@ -212,11 +211,10 @@ static void add_part(void *context, enum hazard_part part, const char *label, co
         util_text_format(&text, " (%s)", label);
         document_add(document, DOCUMENT_NOTE, DOCUMENT_VERBOSE, "Reason", &text);
     } else if (part == HAZARD_PART_COST) {
-        document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Why", &text);
-        document_limit(document, first, DOCUMENT_FULL);
+        document_add(document, DOCUMENT_NOTE, DOCUMENT_BRIEF, "Why", &text);
     } else {
         document_add(document, part == HAZARD_PART_INSTRUCTION ? DOCUMENT_LEAD : DOCUMENT_TEXT,
-                     DOCUMENT_SHORTEST, NULL, &text);
+                     DOCUMENT_ALWAYS, NULL, &text);
     }
 }
 
@@ -238,7 +236,7 @@ void advice_add_assumed_version(const struct advice *advice, struct document *do
     struct util_text text = {0};
 
     hazard_describe_assumed_version(&advice->job.context, &advice->plan, &text);
-    document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &text);
 }
 
 void advice_add_options(const struct advice *advice, struct document *document)
@@ -252,7 +250,7 @@ void advice_add_options(const struct advice *advice, struct document *document)
 
     advice_add_assumed_version(advice, document);
     if (has_steps) {
-        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS,
                         "You can stop after any step. Each needs only the steps before it%s.",
                         replaces_later(advice) ? "; keep your own values for the later ones" : "");
     }

@@ -19,10 +19,10 @@
 
 #define DELAY RUN_COST_EFFECTIVE_DELAY
 
-static void add_note(struct document *document, enum document_length from, const char *label,
+static void add_note(struct document *document, enum document_level level, const char *label,
                      struct util_text *text)
 {
-    document_add(document, DOCUMENT_NOTE, from, label, text);
+    document_add(document, DOCUMENT_NOTE, level, label, text);
 }
 
 static bool is_omitted(const struct advice *advice, const struct hazard *hazard)
@@ -112,7 +112,7 @@ static void add_common_risks(const struct advice *advice, struct document *docum
                              risk->hazard->name);
         }
     }
-    add_note(document, DOCUMENT_SHORTEST, "Risk", &text);
+    add_note(document, DOCUMENT_ALWAYS, "Risk", &text);
 }
 
 // Whatever can fail the job or harm its output, and has no figure above, needs no --verbose.
@@ -134,14 +134,14 @@ static void add_risks(const struct advice *advice, struct document *document)
 
         if (risk->exemption != NULL && !is_in_verdict) {
             describe_exemption(advice, risk, &text);
-            add_note(document, is_settled(advice, risk) ? DOCUMENT_VERBOSE : DOCUMENT_SHORTEST,
+            add_note(document, is_settled(advice, risk) ? DOCUMENT_VERBOSE : DOCUMENT_ALWAYS,
                      "Check", &text);
         } else if (!advice_is_blocking(advice, risk) && !is_common(risk)) {
             util_text_format(&text, "%s (%s)", risk->message, rule->name);
             const bool is_grave = rule->residual != NULL && rule->impact <= HAZARD_FAILED_JOB;
 
             add_note(document,
-                     is_check || is_grave || is_warning(advice, risk) ? DOCUMENT_SHORTEST
+                     is_check || is_grave || is_warning(advice, risk) ? DOCUMENT_ALWAYS
                                                                       : DOCUMENT_VERBOSE,
                      is_check  ? "Check"
                      : is_note ? "Risk"
@@ -176,7 +176,7 @@ static void add_usual_run(const struct advice *advice, struct document *document
                          util_size(size, (uint64_t)before[RUN_COST_BYTES].mean));
     }
     util_text_add(&text, text.size > 0 ? "." : "");
-    add_note(document, DOCUMENT_SHORTEST, "Effect", &text);
+    add_note(document, DOCUMENT_ALWAYS, "Effect", &text);
 }
 
 static void add_largest_delay(const struct advice *advice, struct document *document)
@@ -283,11 +283,9 @@ static void add_assumptions(const struct advice *advice, struct document *docume
         util_text_add(&text, " The TaskManagers have the JobManager's options.");
     }
     struct util_text brief = {0};
-    const uint32_t first = document->n_blocks;
 
     util_text_add(&brief, util_text_string(&text));
-    add_note(document, DOCUMENT_SHORTEST, "Assumed", &brief);
-    document_limit(document, first, DOCUMENT_FULL);
+    add_note(document, DOCUMENT_BRIEF, "Assumed", &brief);
     if (job->fleet.simulate == NULL && !advice_has_type(advice, SCENARIO_FAILURE_SCENARIO)) {
         scenario_describe_random_times(&job->scenario, " Failures occur", &text);
     }
@@ -326,7 +324,7 @@ void advice_add_notes(const struct advice *advice, struct document *document)
 
     describe_hits(advice->faults.hits, &text);
     run_fault_counts_describe(&advice->faults, &text);
-    add_note(document, DOCUMENT_SHORTEST, "Faults", &text);
+    add_note(document, DOCUMENT_ALWAYS, "Faults", &text);
     add_risks(advice, document);
     if (advice->effects[SCENARIO_FAILURE_KILLED].current.outcomes.runs == 0) {
         return;
@@ -338,7 +336,7 @@ void advice_add_notes(const struct advice *advice, struct document *document)
                          choice_step_reason(tuned->step),
                          scenario_failure_occasion(tuned->failure).text);
     }
-    add_note(document, DOCUMENT_SHORTEST, "Tuning", &text);
+    add_note(document, DOCUMENT_ALWAYS, "Tuning", &text);
     util_text_add(&text, advice->proposal.ruled_out);
     add_note(document, DOCUMENT_VERBOSE, "Omitted", &text);
     add_usual_run(advice, document);

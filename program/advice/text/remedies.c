@@ -37,12 +37,12 @@ void advice_add_remedies(const struct advice *advice, const struct util_style *s
         }
         util_text_format(&details, "%s: %s\n", remedy->title, remedy->details);
     }
-    document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, "TaskManager losses cost most: %s.",
+    document_format(document, DOCUMENT_LEAD, DOCUMENT_ALWAYS, "TaskManager losses cost most: %s.",
                     advice_explain_worker_loss(advice));
     advice_monthly_add_table(&advice->job.input, rows, advice->n_remedies, advice->n_remedies,
-                             style, DOCUMENT_SHORTEST, document);
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Price", &prices);
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Needs", &conditions);
+                             style, DOCUMENT_ALWAYS, document);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Price", &prices);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Needs", &conditions);
     document_add(document, DOCUMENT_NOTE, DOCUMENT_VERBOSE, "Remedy", &details);
 }
 

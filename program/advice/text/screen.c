@@ -22,7 +22,7 @@ void advice_add_page(struct util_page *page, struct document *document)
         size--;
     }
     if (size > 0) {
-        document_format(document, DOCUMENT_VERBATIM, DOCUMENT_SHORTEST, "%.*s\n", (int)size, start);
+        document_format(document, DOCUMENT_VERBATIM, DOCUMENT_ALWAYS, "%.*s\n", (int)size, start);
     }
     util_text_release(page->text);
 }
@@ -36,12 +36,12 @@ static void add_month(const struct advice *advice, const struct util_style *styl
     if (advice->rows[ADVICE_AS_WRITTEN].month.runs > 0) {
         advice_add_months(advice, style, document);
     } else if (advice_exceeds_exposure(advice)) {
-        document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
+        document_format(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS,
                         "There is no monthly estimate, because these rates give over %.0f "
                         "failures in each run. A rate is per process and month.",
                         ADVISE_SEQUENCE_EXPOSURE_MAX);
     } else {
-        document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
+        document_format(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS,
                         "There is no monthly estimate, because the job does not finish even "
                         "without a failure.");
     }
@@ -64,13 +64,11 @@ static bool can_write(const struct advice *advice)
 
 void advice_add_next(bool offers_write, struct document *document)
 {
-    const uint32_t first = document->n_blocks;
     const char *writing = offers_write ? "--write makes the changes. " : "";
     struct util_text text = {0};
 
     util_text_format(&text, "%s--verbose has reasons and alternatives.", writing);
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Next", &text);
-    document_limit(document, first, DOCUMENT_FULL);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_BRIEF, "Next", &text);
     util_text_format(&text, "%srecoup help RULE has the evidence.", writing);
     document_add(document, DOCUMENT_NOTE, DOCUMENT_VERBOSE, "Next", &text);
 }

@@ -148,7 +148,7 @@ static void add_details(const char *lines, size_t size, struct document *documen
     struct util_text shown = {0};
 
     util_shown_lines(&shown, lines, size);
-    document_add(document, DOCUMENT_VERBATIM, DOCUMENT_SHORTEST, NULL, &shown);
+    document_add(document, DOCUMENT_VERBATIM, DOCUMENT_ALWAYS, NULL, &shown);
 }
 
 static void add_case(struct check_report *one, struct document *document)
@@ -157,7 +157,7 @@ static void add_case(struct check_report *one, struct document *document)
         [UTIL_PASS] = "Passed", [UTIL_CANNOT_TELL] = "Cannot tell", [UTIL_FAIL] = "Failed"};
     const char *details = util_text_string(&one->details);
 
-    document_format(document, DOCUMENT_HEADING, DOCUMENT_SHORTEST, "%s: %s",
+    document_format(document, DOCUMENT_HEADING, DOCUMENT_ALWAYS, "%s: %s",
                     is_skipped(one) ? "Skipped" : titles[one->verdict], one->path);
     add_details(details, one->tables_from, document);
     document_append(document, &one->tables, 0, one->tables.n_blocks);

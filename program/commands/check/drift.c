@@ -100,7 +100,7 @@ static void add_table(const struct row *rows, uint32_t n_rows, struct document *
         util_shown(&table, row->largest_in);
         util_text_char(&table, '\n');
     }
-    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, "lrrrrl", &table);
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_ALWAYS, "lrrrrl", &table);
 }
 
 void check_drift_summary(struct check_report *const *cases, uint32_t count,
@@ -123,11 +123,11 @@ void check_drift_summary(struct check_report *const *cases, uint32_t count,
         n_rows += rows[n_rows].largest_in != NULL ? 1 : 0;
     }
     if (n_bugs > 0) {
-        document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST,
+        document_format(document, DOCUMENT_LEAD, DOCUMENT_ALWAYS,
                         "An invariant is violated in %" PRIu32 " scenario%s.", n_bugs,
                         n_bugs == 1 ? "" : "s");
     }
-    document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST,
+    document_format(document, DOCUMENT_LEAD, DOCUMENT_ALWAYS,
                     "%" PRIu32 " scenarios differ from their baselines. %s", n_changed,
                     n_rows > 0 ? "Changes beyond the tolerance:"
                                : "All metrics are within tolerance.");

@@ -36,7 +36,7 @@ static bool add_table(struct util_text *table, const char *alignment, bool must_
     struct util_page page;
     bool fits = true;
 
-    document_add(&own, DOCUMENT_TABLE, DOCUMENT_SHORTEST, alignment, table);
+    document_add(&own, DOCUMENT_TABLE, DOCUMENT_ALWAYS, alignment, table);
     util_page_init(&page, lines, &(struct util_style){0});
     document_print(&own, &page);
     for (size_t i = start, width = 0; must_fit && fits && i < lines->size; i++) {

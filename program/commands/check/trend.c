@@ -331,13 +331,11 @@ static void add_changes(const char *label, const struct check_trend *trend, stru
 }
 
 // The greatest length lists the entries of the history, and the others only the first one.
-static void add_one(struct check_report *one, enum document_length length,
-                    struct document *document)
+static void add_one(struct check_report *one, enum document_level level, struct document *document)
 {
     const struct check_trend *trend = &one->trend;
     const bool has_moved = (trend->n_entries > 0 && largest_change(trend) > 0) || is_marked(trend);
-    const bool lists_all = length == DOCUMENT_VERBOSE;
-    const uint32_t first = document->n_blocks;
+    const bool lists_all = level == DOCUMENT_VERBOSE;
     struct util_text text = {0};
 
     util_text_add(&text, "Means of ");
@@ -345,7 +343,7 @@ static void add_one(struct check_report *one, enum document_length length,
     util_text_add(&text, has_moved              ? ":"
                          : trend->n_entries > 0 ? ", unchanged since the first bless:"
                                                 : "; the next bless starts their history:");
-    document_add(document, DOCUMENT_LEAD, length, NULL, &text);
+    document_add(document, DOCUMENT_LEAD, level, NULL, &text);
     add_headings(lists_all ? "Accepted for" : "", true, &text);
     if (lists_all) {
         util_text_add(&text, util_text_string(&one->history));
@@ -358,8 +356,7 @@ static void add_one(struct check_report *one, enum document_length length,
     if (has_moved) {
         add_changes(lists_all ? "Change since the first" : "Change", trend, &text);
     }
-    document_add(document, DOCUMENT_TABLE, length, "lrrrrrr", &text);
-    document_limit(document, first, length);
+    document_add(document, DOCUMENT_TABLE, level, "lrrrrrr", &text);
 }
 
 static void add_largest(struct check_report *const *sorted, uint32_t n, uint32_t n_moved,
@@ -372,11 +369,11 @@ static void add_largest(struct check_report *const *sorted, uint32_t n, uint32_t
         n_with_entries += sorted[i]->trend.n_entries > 0;
     }
     if (n_with_entries == 0) {
-        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS,
                         "No baseline has a history of its means yet; the next bless starts one.");
         return;
     }
-    document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST,
+    document_format(document, DOCUMENT_LEAD, DOCUMENT_ALWAYS,
                     "Since their first bless, the means of %" PRIu32 " of %" PRIu32
                     " scenarios have changed%s",
                     n_moved, n_with_entries,
@@ -389,7 +386,7 @@ static void add_largest(struct check_report *const *sorted, uint32_t n, uint32_t
     for (uint32_t i = 0; i < n_moved && i < CHANGES_SHOWN; i++) {
         add_changes(sorted[i]->name, &sorted[i]->trend, &table);
     }
-    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, "lrrrrrr", &table);
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_ALWAYS, "lrrrrrr", &table);
 }
 
 static void add_notes(struct check_report *const *shown, uint32_t n, struct document *document)
@@ -404,15 +401,15 @@ static void add_notes(struct check_report *const *shown, uint32_t n, struct docu
         is_needed[MARKED_ENTRY] |= shown[i]->trend.has_marked_entry;
     }
     if (is_needed[SAMPLE]) {
-        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS,
                         "Lost work and delay follow a JobManager crash, and TM loss is the work "
                         "lost with a TaskManager. I/O is that without a failure. Bad runs are of "
                         "all failure types.");
     }
     if (is_needed[OTHER_KIND]) {
-        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
-                         "Entries of the other kind of baseline, single-seed or statistical, "
-                         "are omitted.");
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS,
+                        "Entries of the other kind of baseline, single-seed or statistical, "
+                        "are omitted.");
     }
     if (is_needed[SEEDS]) {
         document_format(document, DOCUMENT_TEXT, DOCUMENT_VERBOSE,
@@ -420,7 +417,7 @@ static void add_notes(struct check_report *const *shown, uint32_t n, struct docu
     }
     if (is_needed[MARKED_ENTRY]) {
         document_format(
-            document, DOCUMENT_TEXT, is_needed[MARKED] ? DOCUMENT_SHORTEST : DOCUMENT_VERBOSE,
+            document, DOCUMENT_TEXT, is_needed[MARKED] ? DOCUMENT_ALWAYS : DOCUMENT_VERBOSE,
             MARK " Another model or number of runs, so the job need not be the cause of "
                  "a change.");
     }
@@ -448,7 +445,7 @@ void check_trend_summary(struct check_report *const *cases, uint32_t count,
     }
     for (uint32_t i = 0; i < n_shown; i++) {
         if (n <= FEW_CASES) {
-            add_one(sorted[i], DOCUMENT_FULL, document);
+            add_one(sorted[i], DOCUMENT_BRIEF, document);
         }
         add_one(sorted[i], DOCUMENT_VERBOSE, document);
     }

@@ -18,13 +18,12 @@ void overview_blocks(const struct overview *overview, uint32_t first, uint32_t e
             caption = blocks[i].kind == DOCUMENT_LEAD ? &blocks[i] : NULL;
         }
         // The long form of a table shares its caption with the short one.
-        if (are_details && caption != NULL && caption->from != DOCUMENT_VERBOSE &&
-            blocks[i].kind == DOCUMENT_TABLE && blocks[i].from == DOCUMENT_VERBOSE) {
+        if (are_details && caption != NULL && caption->level != DOCUMENT_VERBOSE &&
+            blocks[i].kind == DOCUMENT_TABLE && blocks[i].level == DOCUMENT_VERBOSE) {
             document_markup_block(caption, markup, text);
             caption = NULL;
         }
-        if (are_details ? blocks[i].from == DOCUMENT_VERBOSE
-                        : document_shows(&blocks[i], DOCUMENT_FULL)) {
+        if (are_details ? blocks[i].level == DOCUMENT_VERBOSE : document_shows(&blocks[i], false)) {
             document_markup_block(&blocks[i], markup, text);
         }
     }
@@ -60,8 +59,8 @@ void overview_reproduce(const struct overview *overview, enum document_markup ma
     util_text_char(&command, ' ');
     util_shown(&command, point->command);
     util_text_format(&command, " --seed %" PRId64, point->runs[0].seed);
-    document_format(&document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, "To reproduce %s:",
-                    name_reproduced_run(overview));
-    document_add(&document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, NULL, &command);
+    document_format(&document, DOCUMENT_TEXT, DOCUMENT_ALWAYS,
+                    "To reproduce %s:", name_reproduced_run(overview));
+    document_add(&document, DOCUMENT_COMMAND, DOCUMENT_ALWAYS, NULL, &command);
     document_finish_markup(&document, markup, text);
 }

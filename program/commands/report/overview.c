@@ -124,7 +124,7 @@ static void make_screen(struct overview *overview)
     struct util_text stale = {0};
 
     selection_describe_staleness(overview->grid, &stale);
-    document_add(screen, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &stale);
+    document_add(screen, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &stale);
     overview->n_leading = selection_report_document(&overview->selection, screen);
 }
 

@@ -159,7 +159,7 @@ static void add_closing(struct sweep_command *c, struct document *document)
     util_text_add(&text, cli_arguments_value(c->arguments, "verbose") != NULL
                              ? " draws charts."
                              : " draws charts. --verbose has all reasons.");
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Next", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Next", &text);
 }
 
 static int describe_results(void *context, struct grid *grid, struct selection *selection)

@@ -78,7 +78,7 @@ static void add_answer(const struct run_crash_curve *curve, struct document *doc
     }
     util_text_add(&words,
                   words.size > 0 ? " Every run also meets the failures from there on." : "");
-    document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &words);
+    document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &words);
 }
 
 // Appends the cells of a cost and of its bar.
@@ -138,7 +138,7 @@ static void add_table(const struct run_crash_curve *curve, const struct util_sty
         }
         util_text_add(&text, curve->records[i] != NULL ? "\n" : TAB "no result\n");
     }
-    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, "rrlrll", &text);
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_ALWAYS, "rrlrll", &text);
     util_text_add(&text, curve->summary.outcomes.bad > 0 ? RUN_EFFECTIVE_DELAY_NOTE : "");
     document_add_colored(document, DOCUMENT_NOTE, "Delay", UTIL_DIM, &text);
     for (enum model_cause c = 0; c < MODEL_CAUSE_COUNT; c++) {
@@ -182,7 +182,7 @@ static void add_worst_run(const struct run_crash_curve *curve, struct document *
     util_text_format(&command, "%s --set ", curve->command);
     util_shell_word(&command, util_text_string(&set));
     util_text_release(&set);
-    document_add(document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, "Worst run", &command);
+    document_add(document, DOCUMENT_COMMAND, DOCUMENT_ALWAYS, "Worst run", &command);
 }
 
 void run_crash_curve_report(const struct run_crash_curve *curve, const struct util_style *style,

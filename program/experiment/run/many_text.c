@@ -41,12 +41,12 @@ void run_many_add_answer(const struct scenario *scenario, uint32_t made, uint32_
 {
     document->label_columns = REPORT_INDENT;
     if (made < asked) {
-        document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
+        document_format(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS,
                         "Interrupted after %" PRIu32 " of %" PRIu32 " %s%s%s.", made, asked, noun,
                         asked == 1 ? "" : "s", made > 0 ? "; the results cover only these" : "");
     }
     document_add_colored(document, DOCUMENT_ANSWER, NULL, color, answer);
-    document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, "%s",
+    document_format(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, "%s",
                     run_profile_warning(scenario));
 }
 
@@ -148,7 +148,7 @@ static void add_metrics(const struct run_many_summary *s, bool has_history,
             add_metric(style, &s->overall.hit_delay, m, "  if hit by the history", &table);
         }
     }
-    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, "lrrrr", &table);
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_ALWAYS, "lrrrr", &table);
 }
 
 static void add_metric_notes(const struct run_many_summary *s, const struct util_style *style,
@@ -218,7 +218,7 @@ static void add_causes(const struct run_many_summary *s, const struct util_style
     if (n_shown < n) {
         util_text_format(&text, "and %" PRIu32 " more\n", n - n_shown);
     }
-    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, "llrr", &text);
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_ALWAYS, "llrr", &text);
     util_text_format(&text, "%s: %s", model_cause_name(order[0]), run_loss_phrase(order[0]));
     note(document, "Lost work", UTIL_DIM, &text);
 }
@@ -384,7 +384,7 @@ void run_many_report(const struct run_many *many, const struct run_many_summary 
     note(&document, "Assumed", UTIL_PLAIN, &words);
     if (summary->n > 0) {
         util_text_format(&words, "%s --seed %" PRIu64, many->command, summary->worst_seed);
-        document_add(&document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, "Worst run", &words);
+        document_add(&document, DOCUMENT_COMMAND, DOCUMENT_ALWAYS, "Worst run", &words);
     }
     if (summary->n > 0 && !style->verbose) {
         util_text_add(&words, summary->overall.outcomes.bad > 0 || summary->n_findings > 0

@@ -48,7 +48,7 @@ void play_screen(const struct play_page *page, struct util_json *json)
 {
     util_json_put_array(json, "screen");
     for (uint32_t i = 0; i < page->screen.n_blocks; i++) {
-        if (document_shows(&page->screen.blocks[i], DOCUMENT_FULL)) {
+        if (document_shows(&page->screen.blocks[i], false)) {
             write_block(page->context, &page->screen.blocks[i], json);
         }
     }

@@ -15,6 +15,11 @@
     "  USING (sweep_key) WHERE sweep_key = ? AND kind = 'answer' AND runs = ?"                     \
     "  AND json_valid(content))"
 
+// A stored block has the range of the lengths of its screen that show it. The longest one is the
+// verbose screen, and the one before it the usual screen, however many its release had.
+#define USUAL_LENGTH 5
+#define VERBOSE_LENGTH 6
+
 static void write_screen(const struct document *screen, struct util_json *json)
 {
     util_json_put_array(json, "screen");
@@ -23,8 +28,9 @@ static void write_screen(const struct document *screen, struct util_json *json)
 
         util_json_object(json);
         util_json_put_string(json, "kind", document_kind_name(block->kind));
-        util_json_put_u64(json, "from", block->from);
-        util_json_put_u64(json, "to", block->to);
+        util_json_put_u64(json, "from", block->level == DOCUMENT_VERBOSE ? VERBOSE_LENGTH : 0);
+        util_json_put_u64(json, "to",
+                          block->level == DOCUMENT_BRIEF ? USUAL_LENGTH : VERBOSE_LENGTH);
         util_json_put_string(json, "label", block->label);
         util_json_put_string(json, "text", block->text);
         util_json_end_object(json);
@@ -88,8 +94,8 @@ static bool read_block(struct document *screen, sqlite3_stmt *row, bool has_opti
     const int64_t from = sqlite3_column_int64(row, 1);
     const int64_t to = sqlite3_column_int64(row, 2);
     const char *label = database_column_text(row, 3);
+    const int64_t longest = sqlite3_column_int64(row, 5);
     const size_t size = strlen(label);
-    const uint32_t index = screen->n_blocks;
     enum document_kind kind = 0;
     struct util_text text = {0};
     struct util_text plain_label = {0};
@@ -98,12 +104,12 @@ static bool read_block(struct document *screen, sqlite3_stmt *row, bool has_opti
            strcmp(document_kind_name(kind), database_column_text(row, 0)) != 0) {
         kind++;
     }
-    if (kind == DOCUMENT_KINDS || from < 0 || from > to || to > DOCUMENT_VERBOSE ||
+    if (kind == DOCUMENT_KINDS || from < 0 || from > to || longest > VERBOSE_LENGTH ||
         (kind == DOCUMENT_TABLE &&
          (size == 0 || size > UTIL_TABLE_COLUMNS_MAX || strspn(label, "lr") != size))) {
         return false;
     }
-    if (!has_options && !is_measurement(kind, label)) {
+    if (to + 1 < longest || (!has_options && !is_measurement(kind, label))) {
         return true;
     }
     add_plain(&plain_label, label, "");
@@ -111,46 +117,35 @@ static bool read_block(struct document *screen, sqlite3_stmt *row, bool has_opti
     if (!has_options && kind == DOCUMENT_NOTE) {
         drop_introduction(&text);
     }
-    document_add(screen, kind, (enum document_length)from, util_text_string(&plain_label), &text);
-    document_limit(screen, index, (enum document_length)to);
+    document_add(screen, kind,
+                 to < longest      ? DOCUMENT_BRIEF
+                 : from == longest ? DOCUMENT_VERBOSE
+                                   : DOCUMENT_ALWAYS,
+                 util_text_string(&plain_label), &text);
     util_text_release(&plain_label);
     return true;
 }
 
-// The longest form of a screen is the verbose one, however many forms its release had.
-static void stretch_lengths(struct document *screen)
+static void read_screen(struct sweep_advice *advice, const struct grid *grid)
 {
-    enum document_length longest = DOCUMENT_SHORTEST;
-
-    for (uint32_t i = 0; i < screen->n_blocks; i++) {
-        longest = screen->blocks[i].to > longest ? screen->blocks[i].to : longest;
-    }
-    for (uint32_t i = 0; longest > DOCUMENT_SHORTEST && i < screen->n_blocks; i++) {
-        struct document_block *block = &screen->blocks[i];
-
-        block->from = block->from == longest ? DOCUMENT_VERBOSE : block->from;
-        block->to = block->to == longest       ? DOCUMENT_VERBOSE
-                    : block->to + 1 == longest ? DOCUMENT_FULL
-                                               : block->to;
-    }
-}
-
-static void read_screen(struct document *screen, const struct grid *grid)
-{
-    struct database_statement s =
-        DATABASE_PREPARE(grid->queries,
-                         ANSWER_SQL " SELECT json_extract(value, '$.kind'),"
-                                    " json_extract(value, '$.from'), json_extract(value, '$.to'),"
-                                    " json_extract(value, '$.label'), json_extract(value, '$.text')"
-                                    " FROM answer, json_each(content, '$.screen') ORDER BY key",
-                         grid->key, grid->n_runs);
+    struct database_statement s = DATABASE_PREPARE(
+        grid->queries,
+        ANSWER_SQL " SELECT json_extract(value, '$.kind'),"
+                   " json_extract(value, '$.from'), json_extract(value, '$.to'),"
+                   " json_extract(value, '$.label'), json_extract(value, '$.text'),"
+                   " max(json_extract(value, '$.to')) OVER (),"
+                   " key < json_extract(content, '$.leading')"
+                   " FROM answer, json_each(content, '$.screen') ORDER BY key",
+        grid->key, grid->n_runs);
     while (database_statement_row(&s)) {
-        const bool is_valid = read_block(screen, s.statement, !grid->has_earlier_rule);
+        const bool is_valid = read_block(&advice->screen, s.statement, !grid->has_earlier_rule);
 
         database_check(grid->queries, is_valid ? SQLITE_OK : SQLITE_CORRUPT);
+        if (sqlite3_column_int(s.statement, 6) != 0) {
+            advice->n_leading = advice->screen.n_blocks;
+        }
     }
     database_statement_release(&s);
-    stretch_lengths(screen);
 }
 
 #define ROW_SQL                                                                                    \
@@ -190,17 +185,15 @@ bool sweep_read_judgement(struct run_judgement *judgement, const struct grid *gr
 
 void sweep_advice_read(struct sweep_advice *advice, const struct grid *grid)
 {
-    read_screen(&advice->screen, grid);
+    read_screen(advice, grid);
     struct database_statement s =
         DATABASE_PREPARE(grid->queries,
-                         ANSWER_SQL " SELECT status, point, json_extract(content, '$.leading'),"
+                         ANSWER_SQL " SELECT status, point,"
                                     " iif(?, " WITHHELD_SQL ", " MEMBERS_SQL "),"
                                     " json_type(content, '$.members.decide') = 'object' FROM answer"
                                     " WHERE json_type(content, '$.members') = 'object'",
                          grid->key, grid->n_runs, grid->has_earlier_rule);
     if (advice->screen.n_blocks > 0 && database_statement_row(&s)) {
-        const uint64_t n_leading = (uint64_t)sqlite3_column_int64(s.statement, 2);
-
         for (enum ranking_status status = 0; status < RANKING_STATUSES; status++) {
             if (strcmp(ranking_status_name(status), database_column_text(s.statement, 0)) == 0) {
                 advice->status = status;
@@ -209,10 +202,8 @@ void sweep_advice_read(struct sweep_advice *advice, const struct grid *grid)
         if (sqlite3_column_type(s.statement, 1) != SQLITE_NULL) {
             advice->point = util_strdup(database_column_text(s.statement, 1));
         }
-        advice->n_leading =
-            n_leading < advice->screen.n_blocks ? (uint32_t)n_leading : advice->screen.n_blocks;
-        util_text_add(&advice->json, database_column_text(s.statement, 3));
-        advice->asks_to_decide = sqlite3_column_int(s.statement, 4) != 0;
+        util_text_add(&advice->json, database_column_text(s.statement, 2));
+        advice->asks_to_decide = sqlite3_column_int(s.statement, 3) != 0;
         advice->is_judged = sweep_read_judgement(&advice->judgement, grid, "", "answer");
     }
     database_statement_release(&s);

@@ -144,7 +144,7 @@ void selection_add_command(const struct selection *selection, struct document *d
         util_shown(&command, t->grid->resume_command);
     }
     if (command.size > 0) {
-        document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, "%s", lead);
+        document_format(document, DOCUMENT_LEAD, DOCUMENT_ALWAYS, "%s", lead);
     }
-    document_add(document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, NULL, &command);
+    document_add(document, DOCUMENT_COMMAND, DOCUMENT_ALWAYS, NULL, &command);
 }

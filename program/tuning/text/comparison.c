@@ -380,7 +380,7 @@ static void add_causes(const struct comparison *c, struct document *document)
             util_text_add(&text, ".\n");
         }
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Causes", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Causes", &text);
 }
 
 void comparison_add_tables(const struct comparison *c, struct document *document)
@@ -398,12 +398,12 @@ void comparison_add_tables(const struct comparison *c, struct document *document
         }
     }
     add_usual_runs(c, &text);
-    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, util_text_string(&alignment), &text);
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_ALWAYS, util_text_string(&alignment), &text);
     util_text_release(&alignment);
     comparison_explain_marks(c, &text);
     util_text_add(&text, comparison_has_measure(c, RATING_FAILED) ? "" : " No run fails.");
     util_text_add(&text,
                   comparison_has_measure(c, RATING_WRONG) ? "" : " No run has wrong output.");
-    document_add(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS, NULL, &text);
     add_causes(c, document);
 }

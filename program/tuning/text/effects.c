@@ -326,7 +326,7 @@ static void add_balances(const struct ranking *t, struct document *document)
             n += describe_balance(t, i, &text);
         }
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Balance", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Balance", &text);
 }
 
 void selection_add_other_effects(const struct selection *selection, struct document *document)
@@ -347,7 +347,7 @@ void selection_add_other_effects(const struct selection *selection, struct docum
             describe_other_axis(selection, a, &text);
         }
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Effect", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Effect", &text);
     if (selection->n_with_runs == 1 && !t->terms.compares_durations &&
         selection->objective == NULL) {
         add_balances(t, document);
@@ -526,13 +526,13 @@ void selection_explain_conditions(const struct selection *selection, struct docu
             util_text_add(&text, OBJECT_STORE ". With ");
             util_shown(&text, selection->grid->conditions[c].label);
             util_text_format(&text, ", %.0f%% of the lost work was not yet stored.", 100 * share);
-            document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Storage", &text);
+            document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Storage", &text);
             return;
         }
     }
 }
 
-void ranking_add_explanations(const struct ranking *t, enum document_length from,
+void ranking_add_explanations(const struct ranking *t, enum document_level level,
                               struct document *document)
 {
     struct util_text storage = {0};
@@ -545,7 +545,7 @@ void ranking_add_explanations(const struct ranking *t, enum document_length from
             describe_flat(t, a, storage.size > 0, &text);
         }
     }
-    document_add(document, DOCUMENT_NOTE, from, "Flat", &text);
+    document_add(document, DOCUMENT_NOTE, level, "Flat", &text);
     loss_describe_groups(&t->grid->points[t->center], &groups);
     if (groups.size > 0) {
         util_text_format(&text, "%s%s",
@@ -555,6 +555,6 @@ void ranking_add_explanations(const struct ranking *t, enum document_length from
                          util_text_string(&groups));
     }
     util_text_release(&groups);
-    document_add(document, DOCUMENT_NOTE, from, "Lost", &text);
-    document_add(document, DOCUMENT_NOTE, from, "Storage", &storage);
+    document_add(document, DOCUMENT_NOTE, level, "Lost", &text);
+    document_add(document, DOCUMENT_NOTE, level, "Storage", &storage);
 }

@@ -71,7 +71,7 @@ static void add_zero_pause(const struct ranking *t, struct document *document)
         util_text_format(&text, "With the current values, %s (%s).", rule->title, rule->name);
     }
     grid_review_release(&review);
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Risk", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Risk", &text);
 }
 
 static void add_assumed(const struct selection *selection, const struct ranking *t,
@@ -94,12 +94,12 @@ void selection_add_fixes(const struct selection *selection, struct document *doc
     if (grid->has_fixes && grid->n_fixed_rules > 0) {
         describe_fixes(selection, &text);
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Fixes", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Fixes", &text);
     if (grid->is_hardened && grid->is_advised) {
         util_text_add(&text, "These runs have the profile hardened. recoup advise simulates Flink "
                              "instead, so its figures differ.");
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Profile", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Profile", &text);
     // The advice has such notes of its own.
     if (grid->is_sweep && selection->advice.screen.n_blocks == 0) {
         add_zero_pause(&selection->rankings[selection->shown], document);

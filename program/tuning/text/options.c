@@ -118,9 +118,9 @@ void selection_add_own_options(const struct selection *selection, struct documen
         util_text_char(&code, '\n');
     }
     if (options.count > 0) {
-        document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, "Set these options:");
+        document_format(document, DOCUMENT_LEAD, DOCUMENT_ALWAYS, "Set these options:");
     }
-    document_add(document, DOCUMENT_CODE, DOCUMENT_SHORTEST, NULL, &code);
+    document_add(document, DOCUMENT_CODE, DOCUMENT_ALWAYS, NULL, &code);
     free(options.list);
 }
 

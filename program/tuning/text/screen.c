@@ -146,7 +146,7 @@ static void add_worst_condition(const struct grid *grid, struct document *docume
         util_text_add(&text, ", ");
         run_outcomes_explain(&worst->outcomes, &text);
         util_text_char(&text, '.');
-        document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+        document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &text);
     }
 }
 
@@ -169,7 +169,7 @@ static void add_bad_runs(const struct ranking *t, struct document *document)
                          " With the failed runs that left rows, %" PRIu32 " have wrong output.",
                          cell.wrong);
     }
-    document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &text);
 }
 
 static void add_answer(const struct selection *selection, struct document *document)
@@ -184,7 +184,7 @@ static void add_answer(const struct selection *selection, struct document *docum
     }
     selection_describe_answer(selection, &text);
     if (selection_has_failing_best(selection)) {
-        document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
+        document_add(document, DOCUMENT_ANSWER, DOCUMENT_ALWAYS, NULL, &text);
         selection_add_command(selection, document);
         return;
     }
@@ -194,7 +194,7 @@ static void add_answer(const struct selection *selection, struct document *docum
         util_text_add(&text, " The configuration that it chose is marked as best.");
     }
     selection_describe_assumptions(selection, &text);
-    document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_ANSWER, DOCUMENT_ALWAYS, NULL, &text);
     if (t->gap == RANKING_NO_SETTINGS) {
         add_worst_condition(selection->grid, document);
     } else {
@@ -219,7 +219,7 @@ static void add_varied_answer(const struct selection *selection, struct document
     } else if (t->recommended != t->best) {
         util_text_add(&text, " The advice below does not use that configuration.");
     }
-    document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_ANSWER, DOCUMENT_ALWAYS, NULL, &text);
     add_bad_runs(t, document);
 }
 
@@ -232,12 +232,12 @@ static void add_compared_answer(const struct selection *selection, struct docume
     comparison_describe_best(&selection->comparison, &text);
     comparison_describe_reasons(&selection->comparison, &text);
     selection_describe_assumptions(selection, &text);
-    document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_ANSWER, DOCUMENT_ALWAYS, NULL, &text);
     if (has_best && !selection_has_advice(selection) &&
         run_judgement_verdict(result) == UTIL_FAIL) {
         util_text_format(&text, "Even the best one does not pass: %s.",
                          run_judgement_first(result, RUN_REASON));
-        document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+        document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &text);
     }
 }
 
@@ -271,24 +271,24 @@ static void selection_add_warnings(const struct selection *selection, struct doc
 
     if (selection_has_advice(selection) && t->gap != RANKING_NO_GAP) {
         selection_describe_untuned(selection, &text);
-        document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+        document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &text);
     }
     for (enum grid_broken b = GRID_CRASHED; b < GRID_BROKEN; b++) {
         if (grid->n_broken[b] > 0) {
-            document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
+            document_format(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS,
                             "%" PRIu64 " planned runs have no result: %s.", grid->n_broken[b],
                             grid_broken_name(b));
         }
     }
     if (grid->n_bugs > 0) {
-        document_format(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST,
+        document_format(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS,
                         "%" PRIu64 " runs violated an invariant without a known cause. This is a "
                         "bug in Recoup, and their results may be wrong.",
                         grid->n_bugs);
     }
     run_cut_off_describe(&grid->outcomes, "some runs", &text);
     document_add(document, DOCUMENT_WARNING,
-                 grid->outcomes.has_early_cut ? DOCUMENT_SHORTEST : DOCUMENT_VERBOSE, NULL, &text);
+                 grid->outcomes.has_early_cut ? DOCUMENT_ALWAYS : DOCUMENT_VERBOSE, NULL, &text);
 }
 
 static void add_common(const struct selection *selection, struct document *document)
@@ -306,11 +306,11 @@ static void add_common(const struct selection *selection, struct document *docum
                             " ", &text);
     if (grid->has_earlier_rule) {
         util_text_char(&text, '.');
-        document_add(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, NULL, &text);
+        document_add(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS, NULL, &text);
         return;
     }
     util_text_add(&text, ". For its results, run:");
-    document_add(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_LEAD, DOCUMENT_ALWAYS, NULL, &text);
     util_text_add(&text, "recoup recommend ");
     util_shell_file(&text, grid->database.path);
     for (const struct grid_axis *a = grid->axes; a < grid->axes + grid->n_axes; a++) {
@@ -319,7 +319,7 @@ static void add_common(const struct selection *selection, struct document *docum
             util_shell_word(&text, a->name);
         }
     }
-    document_add(document, DOCUMENT_COMMAND, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_COMMAND, DOCUMENT_ALWAYS, NULL, &text);
 }
 
 static void add_notes(const struct selection *selection, struct document *document)
@@ -347,15 +347,13 @@ static void add_notes(const struct selection *selection, struct document *docume
             run_backlog_describe(&point->backlog, i == 0 ? "" : " for some configurations", &text);
         }
     }
-    document_add(document, DOCUMENT_NOTE,
-                 run_backlog_matters(&center->backlog) ? DOCUMENT_SHORTEST : DOCUMENT_FULL,
-                 "Storage", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Storage", &text);
     selection_describe_unused_options(selection->grid, &text);
     selection_describe_bounds(selection, &text);
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Note", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Note", &text);
     selection_describe_idle_faults(selection->grid, &text);
     document_add(document, DOCUMENT_NOTE,
-                 selection_has_often_idle_fault(selection->grid) ? DOCUMENT_SHORTEST
+                 selection_has_often_idle_fault(selection->grid) ? DOCUMENT_ALWAYS
                                                                  : DOCUMENT_VERBOSE,
                  "Faults", &text);
 }
@@ -448,7 +446,7 @@ static void add_result(const struct selection *selection, struct document *docum
         util_text_add(&text, " The job's files were not found, so Recoup could not check whether "
                              "they have changed since.");
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Result", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Result", &text);
 }
 
 static void add_comparisons(const struct selection *selection, struct document *document)
@@ -494,7 +492,7 @@ static void add_actions(const struct selection *selection, struct document *docu
     const bool is_old = advice->n_blocks > 0 && !selection_has_advice(selection);
 
     if (is_old) {
-        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS,
                         "The release that made this sweep also gave advice. These are its figures. "
                         "Its options are not shown, because old advice can be harmful.%s",
                         selection->advice.asks_to_decide

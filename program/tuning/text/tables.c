@@ -519,7 +519,7 @@ static bool has_sections(const struct table *table)
 }
 
 // The names of several axes would make the first column too wide, so they get a line of their own.
-static void add_long_heading(struct table *table, enum document_length from,
+static void add_long_heading(struct table *table, enum document_level level,
                              struct document *document)
 {
     const char *all = util_text_string(&table->text);
@@ -527,7 +527,7 @@ static void add_long_heading(struct table *table, enum document_length from,
     struct util_text shortened = {0};
 
     if (size > HEADING_COLUMNS_MAX && memchr(all, ',', size) != NULL) {
-        document_format(document, DOCUMENT_LEAD, from, "The values are those of %.*s.", (int)size,
+        document_format(document, DOCUMENT_LEAD, level, "The values are those of %.*s.", (int)size,
                         all);
         util_text_format(&shortened, "Values%s", all + size);
         util_text_release(&table->text);
@@ -554,7 +554,7 @@ static void explain_baseline(const struct table *table, struct util_text *text)
 
 // `others` has sentences on what else the rows of the sections have.
 static void explain_rows(const struct table *table, struct util_text *others,
-                         enum document_length from, struct document *document)
+                         enum document_level level, struct document *document)
 {
     const struct grid *grid = table->grid;
     struct util_text text = {0};
@@ -579,21 +579,19 @@ static void explain_rows(const struct table *table, struct util_text *others,
                          grid->least_runs);
     }
     if (text.size > 0) {
-        document_format(document, DOCUMENT_TEXT, from, "%s", util_text_string(&text) + 1);
+        document_format(document, DOCUMENT_TEXT, level, "%s", util_text_string(&text) + 1);
     }
     util_text_release(&text);
 }
 
-static void add_table(struct table *table, enum document_length from, enum document_length to,
-                      struct document *document)
+static void add_table(struct table *table, enum document_level level, struct document *document)
 {
     const struct grid *grid = table->grid;
-    const uint32_t first = document->n_blocks;
     struct util_text others = {0};
     uint32_t n_omitted = 0;
     char alignment[16] = "l";
 
-    table->is_verbose = from == DOCUMENT_VERBOSE;
+    table->is_verbose = level == DOCUMENT_VERBOSE;
     table->baseline = find_table_baseline(table);
     table->has_change = table->baseline != GRID_NONE;
     table->is_brief = !table->is_verbose &&
@@ -604,7 +602,7 @@ static void add_table(struct table *table, enum document_length from, enum docum
     if (table->t != NULL) {
         add_written(table, grid, "As written");
     }
-    add_long_heading(table, from, document);
+    add_long_heading(table, level, document);
     size_t n = 1;
 
     for (const char *at = table->text.data; *at != '\n'; at++) {
@@ -613,14 +611,13 @@ static void add_table(struct table *table, enum document_length from, enum docum
     }
     alignment[n] = '\0';
     alignment[n - 1] = table->is_verbose && table->t != NULL ? 'l' : 'r';
-    document_add(document, DOCUMENT_TABLE, from, alignment, &table->text);
-    explain_rows(table, &others, from, document);
+    document_add(document, DOCUMENT_TABLE, level, alignment, &table->text);
+    explain_rows(table, &others, level, document);
     util_text_release(&others);
     if (n_omitted > 0) {
-        document_format(document, DOCUMENT_TEXT, from,
+        document_format(document, DOCUMENT_TEXT, level,
                         "%" PRIu32 " configurations with more lost work are omitted.", n_omitted);
     }
-    document_limit(document, first, to);
 }
 
 // Returns whether that is one type at random times.
@@ -650,7 +647,7 @@ void selection_describe_failure(const struct selection *selection, struct util_t
 }
 
 static void add_caption(const struct table *table, const struct ranking *t, const char *condition,
-                        enum document_length from, struct document *document)
+                        enum document_level level, struct document *document)
 {
     struct util_text text = {0};
 
@@ -671,7 +668,7 @@ static void add_caption(const struct table *table, const struct ranking *t, cons
                      selection_departs_from_rows(table->selection) ? " (not the advised options)"
                                                                    : "",
                      table->grid->has_usual_io && has_io(table) ? "; I/O without failure" : "");
-    document_add(document, DOCUMENT_LEAD, from, NULL, &text);
+    document_add(document, DOCUMENT_LEAD, level, NULL, &text);
 }
 
 static bool has_same_objection(const struct ranking *t, uint32_t a, uint32_t b)
@@ -696,7 +693,7 @@ static bool is_nearest(const struct ranking *t, uint32_t point)
 }
 
 // One line for each reason, with one point that has it.
-static void add_objections(const struct ranking *t, enum document_length from,
+static void add_objections(const struct ranking *t, enum document_level level,
                            struct document *document)
 {
     const struct grid *grid = t->grid;
@@ -729,7 +726,7 @@ static void add_objections(const struct ranking *t, enum document_length from,
         ranking_describe_reason(&grid->points[i], t->rows[i], &text);
         util_text_char(&text, '.');
         named[n++] = i;
-        document_add(document, DOCUMENT_NOTE, from,
+        document_add(document, DOCUMENT_NOTE, level,
                      ranking_says_avoid(t->rows[i]) ? "Avoid" : "Note", &text);
     }
 }
@@ -751,7 +748,7 @@ bool selection_shows_durations(const struct selection *selection, const struct r
 
 // `t` describes the runs, and `is_compared` says whether the rows are its points.
 static void add_tables(const struct selection *selection, const struct ranking *t, bool is_compared,
-                       const char *condition, enum document_length from, struct document *document)
+                       const char *condition, enum document_level level, struct document *document)
 {
     struct table table = {.selection = selection,
                           .t = is_compared ? t : NULL,
@@ -766,17 +763,17 @@ static void add_tables(const struct selection *selection, const struct ranking *
     for (uint32_t i = 0; !table.has_wrong && i < table.grid->n_points; i++) {
         table.has_wrong = ranking_count(&table.grid->points[i]).wrong > 0;
     }
-    add_caption(&table, t, condition, from, document);
-    if (from < DOCUMENT_VERBOSE) {
-        add_table(&table, DOCUMENT_SHORTEST, DOCUMENT_FULL, document);
+    add_caption(&table, t, condition, level, document);
+    if (level != DOCUMENT_VERBOSE) {
+        add_table(&table, DOCUMENT_BRIEF, document);
     }
-    add_table(&table, DOCUMENT_VERBOSE, DOCUMENT_VERBOSE, document);
+    add_table(&table, DOCUMENT_VERBOSE, document);
     if (is_compared) {
-        add_objections(t, from, document);
+        add_objections(t, level, document);
     }
     // The rows of the other table are conditions, and `t` has only one of them.
     if (is_compared || selection->n_with_runs == 1) {
-        ranking_add_explanations(t, from, document);
+        ranking_add_explanations(t, level, document);
     }
 }
 
@@ -854,7 +851,7 @@ static void add_summary(const struct selection *selection, struct document *docu
         }
     }
     alignment[6 + table.has_wrong + table.has_change] = '\0';
-    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, alignment, &table.text);
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_ALWAYS, alignment, &table.text);
 }
 
 void selection_add_tables(const struct selection *selection, struct document *document)
@@ -862,7 +859,7 @@ void selection_add_tables(const struct selection *selection, struct document *do
     const struct grid *grid = selection->grid;
 
     if (!selection->has_choice) {
-        add_tables(selection, &selection->rankings[selection->shown], false, "", DOCUMENT_SHORTEST,
+        add_tables(selection, &selection->rankings[selection->shown], false, "", DOCUMENT_ALWAYS,
                    document);
         return;
     }
@@ -874,7 +871,7 @@ void selection_add_tables(const struct selection *selection, struct document *do
 
         if (selection_has_runs(selection, c)) {
             add_tables(selection, &selection->rankings[c], true, grid->conditions[c].label,
-                       is_shown ? DOCUMENT_SHORTEST : DOCUMENT_VERBOSE, document);
+                       is_shown ? DOCUMENT_ALWAYS : DOCUMENT_VERBOSE, document);
         }
     }
 }

@@ -94,7 +94,7 @@ void selection_describe_effect(const struct selection *selection, struct util_te
 // What the values of a setting do, around the center of that axis.
 enum axis_effect ranking_axis_effect(const struct ranking *ranking, uint32_t axis);
 // Appends the notes below a condition's table: why a setting is flat, and where work is lost.
-void ranking_add_explanations(const struct ranking *ranking, enum document_length from,
+void ranking_add_explanations(const struct ranking *ranking, enum document_level level,
                               struct document *document);
 // Appends the reason and the remedy if an object store leaves the log's settings little to save.
 void ranking_describe_object_store(const struct ranking *ranking, struct util_text *text);

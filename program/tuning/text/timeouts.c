@@ -200,7 +200,6 @@ void selection_add_timeouts(const struct selection *selection, struct document *
     }
     const bool has_wrong = any_has_wrong_output(whole);
     const char *wrong = has_wrong ? TAB "Wrong" : "";
-    const uint32_t first = document->n_blocks;
     struct util_text changes = {0};
     struct util_text all = {0};
 
@@ -220,12 +219,11 @@ void selection_add_timeouts(const struct selection *selection, struct document *
             add_all(selection, &whole->sensitivities[i], has_wrong, &all);
         }
     }
-    document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST,
+    document_format(document, DOCUMENT_LEAD, DOCUMENT_BRIEF,
                     "Other timeouts change no I/O. Each starts from its value with the fixes, and "
                     "has the failure that harms it most:");
-    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, has_wrong ? "llrrrr" : "llrrr",
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_BRIEF, has_wrong ? "llrrrr" : "llrrr",
                  &changes);
-    document_limit(document, first, DOCUMENT_FULL);
     document_add(document, DOCUMENT_TABLE, DOCUMENT_VERBOSE, has_wrong ? "lrlrrrrl" : "lrlrrrl",
                  &all);
     document_format(document, DOCUMENT_TEXT, DOCUMENT_VERBOSE,

@@ -389,7 +389,7 @@ void selection_add_linked(const struct selection *selection, struct document *do
 
             describe_linked(grid, a, setting->with[k].path, &text);
             document_add(document, DOCUMENT_NOTE,
-                         grid->is_stepwise ? DOCUMENT_VERBOSE : DOCUMENT_SHORTEST, "Linked", &text);
+                         grid->is_stepwise ? DOCUMENT_VERBOSE : DOCUMENT_ALWAYS, "Linked", &text);
         }
     }
 }

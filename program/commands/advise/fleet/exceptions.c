@@ -29,7 +29,7 @@ static void add_names(const char *lead, struct util_text *names, uint32_t n,
         }
         util_text_char(&text, '.');
     }
-    document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &text);
     util_text_release(names);
 }
 
@@ -83,10 +83,10 @@ void fleet_add_exceptions(const struct fleet_answer *a, struct document *documen
         struct util_text text = {0};
 
         describe_exception(&a->jobs[a->exceptions[i].job], &a->exceptions[i], &text);
-        document_add(document, DOCUMENT_VERBATIM, DOCUMENT_SHORTEST, NULL, &text);
+        document_add(document, DOCUMENT_VERBATIM, DOCUMENT_ALWAYS, NULL, &text);
     }
     if (a->n_exceptions > FLEET_TOP) {
-        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS,
                         "%" PRIu32 " more jobs need other options; --format json lists all.",
                         a->n_exceptions - FLEET_TOP);
     }

@@ -58,7 +58,7 @@ static void add_contributions(const struct fleet_answer *a, struct document *doc
         add_costs(&table, advise_whole(totals[ADVISE_TOTAL_DELAY_NS]),
                   totals[ADVISE_TOTAL_LOST_NS]);
     }
-    document_add(document, DOCUMENT_TABLE, DOCUMENT_SHORTEST, "lrrr", &table);
+    document_add(document, DOCUMENT_TABLE, DOCUMENT_ALWAYS, "lrrr", &table);
 }
 
 static void add_month(const struct fleet_answer *a, const struct util_style *style,
@@ -75,7 +75,7 @@ static void add_month(const struct fleet_answer *a, const struct util_style *sty
     if (a->total[FLEET_TODAY].runs <= 0) {
         return;
     }
-    advice_monthly_add_table(input, rows, n_rows, n_rows, style, DOCUMENT_SHORTEST, document);
+    advice_monthly_add_table(input, rows, n_rows, n_rows, style, DOCUMENT_ALWAYS, document);
     util_text_format(&text,
                      "Each job %sruns once in %s%s. A failure counts only while a job runs, so "
                      "your %s give %s failures per month.",
@@ -87,7 +87,7 @@ static void add_month(const struct fleet_answer *a, const struct util_style *sty
                      advice_expected_count(count, a->total[FLEET_TODAY].failures));
     util_text_add(&text, has_history ? " " RUN_HISTORY_ERROR_NOTE : "");
     advice_monthly_describe_limits(input, &a->total[FLEET_TODAY], &text);
-    document_add(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS, NULL, &text);
 }
 
 // --- jobs ----------------------------------------------------------------------------------------
@@ -101,11 +101,11 @@ static void add_list(const char *lead, struct util_text *text, const char *align
         util_text_release(text);
         return;
     }
-    document_format(document, DOCUMENT_LEAD, DOCUMENT_SHORTEST, "%s", lead);
-    document_add(document, alignment != NULL ? DOCUMENT_TABLE : DOCUMENT_VERBATIM,
-                 DOCUMENT_SHORTEST, alignment, text);
+    document_format(document, DOCUMENT_LEAD, DOCUMENT_ALWAYS, "%s", lead);
+    document_add(document, alignment != NULL ? DOCUMENT_TABLE : DOCUMENT_VERBATIM, DOCUMENT_ALWAYS,
+                 alignment, text);
     if (n > FLEET_TOP) {
-        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST,
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS,
                         "And %" PRIu32 " more; --format json lists all.", n - FLEET_TOP);
     }
 }
@@ -185,8 +185,8 @@ static void add_skipped(const struct fleet_answer *a, struct document *document)
     }
     add_list("Skipped:", &lines, NULL, n, document);
     if (others > 0) {
-        document_format(document, DOCUMENT_TEXT, DOCUMENT_SHORTEST, "Ignored %" PRIu32 " %s.",
-                        others, others == 1 ? "file that is not a job" : "files that are not jobs");
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS, "Ignored %" PRIu32 " %s.", others,
+                        others == 1 ? "file that is not a job" : "files that are not jobs");
     }
 }
 
@@ -241,6 +241,6 @@ void fleet_text(const struct fleet_answer *a, const struct util_style *style,
         util_text_add(&stored, ".\n");
     }
     add_skipped(a, &document);
-    document_add(&document, DOCUMENT_VERBATIM, DOCUMENT_SHORTEST, NULL, &stored);
+    document_add(&document, DOCUMENT_VERBATIM, DOCUMENT_ALWAYS, NULL, &stored);
     document_finish(&document, style, text);
 }

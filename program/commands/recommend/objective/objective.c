@@ -129,10 +129,10 @@ static void add_answer(const struct recommendation *r, const struct util_style *
     }
     util_text_format(&text, "%s: ", introduce_answer(r));
     util_shown(&text, recommend_label(answer));
-    document_add(document, DOCUMENT_ANSWER, DOCUMENT_SHORTEST, NULL, &text);
+    document_add(document, DOCUMENT_ANSWER, DOCUMENT_ALWAYS, NULL, &text);
     if (r->selects_condition && r->objective.point != GRID_NONE) {
         describe_selected_condition(r, &text);
-        document_add(document, DOCUMENT_WARNING, DOCUMENT_SHORTEST, NULL, &text);
+        document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &text);
     }
     grid_describe(answer, style, &text);
     util_text_format(&text, " The JobManager failed in %" PRIu32 " of %" PRIu32 " runs.",
@@ -183,7 +183,7 @@ static void add_goal(const struct recommendation *r, struct document *document)
                 goal->terms[i].metric->name);
         }
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, "Goal", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Goal", &text);
 }
 
 static void add_bound(const struct recommendation *r, uint32_t index, struct document *document)
@@ -303,7 +303,7 @@ static void add_notes(const struct recommendation *r, struct document *document)
     } else {
         describe_main_cause(&r->grid->points[r->answer], &text);
     }
-    document_add(document, DOCUMENT_NOTE, DOCUMENT_SHORTEST, is_found ? "Second" : "Cause", &text);
+    document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, is_found ? "Second" : "Cause", &text);
     describe_findings(r, &text);
     document_add_colored(document, DOCUMENT_NOTE, "Rules", UTIL_YELLOW, &text);
     describe_warnings(r, &text);
