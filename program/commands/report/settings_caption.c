@@ -13,8 +13,10 @@ void settings_describe_objection(const struct selection *selection, uint32_t poi
                                  struct util_text *text)
 {
     const struct ranking_row row = selection_row(selection, point);
+    const struct grid_point *own = &selection->grid->points[point];
+    const struct ranking *t = &selection->rankings[own->condition];
 
-    if (ranking_says_avoid(row)) {
+    if (ranking_says_avoid(t, &t->grid->points[grid_point_index(t->grid, own->id)], row)) {
         util_text_add(text, row.rule != NULL ? row.rule->title : choice_step_reason(row.step));
     }
 }

@@ -193,8 +193,14 @@ static void judge_sweep(struct selection *selection)
     if (has_advice(selection, selection->shown)) {
         run_judgement_add(&selection->result, &selection->advice.judgement);
     }
+    // A screen gives only the first reason.
+    const uint32_t worst = selection_worst_condition(selection);
+
+    judge_condition(selection, worst);
     for (uint32_t c = 0; c < grid->n_conditions; c++) {
-        judge_condition(selection, c);
+        if (c != worst) {
+            judge_condition(selection, c);
+        }
     }
 }
 

@@ -366,6 +366,29 @@ const struct grid *selection_compared_in(const struct selection *selection, uint
     return selection->has_choice ? selection->rankings[condition].grid : selection->grid;
 }
 
+static bool ends_worse(const struct ranking *a, const struct ranking *b)
+{
+    const struct choice_cell own = ranking_count(&a->grid->points[a->center]);
+    const struct choice_cell other = ranking_count(&b->grid->points[b->center]);
+    const double more_silent = choice_share(&own, own.silent) - choice_share(&other, other.silent);
+
+    return more_silent > 0 ||
+           (more_silent >= 0 && choice_share(&own, own.bad) > choice_share(&other, other.bad));
+}
+
+uint32_t selection_worst_condition(const struct selection *selection)
+{
+    uint32_t worst = selection->shown;
+
+    for (uint32_t c = 0; c < selection->grid->n_conditions; c++) {
+        if (selection_has_runs(selection, c) &&
+            ends_worse(&selection->rankings[c], &selection->rankings[worst])) {
+            worst = c;
+        }
+    }
+    return worst;
+}
+
 bool selection_is_incomplete(const struct selection *selection)
 {
     const struct ranking *t = &selection->rankings[selection->shown];

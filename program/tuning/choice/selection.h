@@ -76,6 +76,9 @@ bool selection_recommends(const struct selection *selection, uint32_t point);
 const struct grid *selection_compared_in(const struct selection *selection, uint32_t condition);
 // Whether a condition has runs, and so a trade-off.
 bool selection_has_runs(const struct selection *selection, uint32_t condition);
+// The condition whose best row has the most silently wrong runs, and then the most bad ones. In a
+// tie, that is the shown one.
+uint32_t selection_worst_condition(const struct selection *selection);
 // Whether runs are missing, so that nothing is recommended.
 bool selection_is_incomplete(const struct selection *selection);
 // The status of the whole answer, which is that of the shown condition.

@@ -322,7 +322,8 @@ static void add_balances(const struct ranking *t, struct document *document)
         const enum choice_step step = t->rows[i].step;
 
         if (step != CHOICE_NOT_COMPARED && step != CHOICE_CHOSEN &&
-            !ranking_says_avoid(t->rows[i]) && ranking_is_in_grid(t->grid, i)) {
+            !ranking_says_avoid(t, &t->grid->points[i], t->rows[i]) &&
+            ranking_is_in_grid(t->grid, i)) {
             n += describe_balance(t, i, &text);
         }
     }

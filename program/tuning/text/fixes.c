@@ -2,7 +2,6 @@
 //
 // The notes that say how the rows of a sweep differ from the job as it is written.
 #include <inttypes.h>
-#include <string.h>
 
 #include "database/grid/review.h"
 #include "database/query.h"
@@ -10,35 +9,8 @@
 #include "tuning/stored/findings.h"
 #include "tuning/text/text.h"
 
-// The rows with the fixes pass, which says nothing about the job that runs today.
-static void describe_danger(const struct selection *selection, const struct grid_point *written,
-                            struct util_text *text)
-{
-    struct sweep_findings findings;
-
-    if (written->outcomes.bad > 0) {
-        util_text_add(text, " As written, ");
-        run_outcomes_explain(&written->outcomes, text);
-        util_text_char(text, '.');
-    }
-    if (sweep_findings_read(&findings, selection->grid, written->stored_label)) {
-        struct run_findings *found = &findings.of_files;
-        const char *lines = util_text_string(found->obstacle.size > 0 ? &found->obstacle
-                                             : found->damage.size > 0 ? &found->damage
-                                                                      : &found->row_doubts);
-
-        if (lines[0] != '\0') {
-            util_text_add(text, " Without the fixes, ");
-            util_text_bytes(text, lines, strcspn(lines, ";\n"));
-            util_text_char(text, '.');
-        }
-    }
-    sweep_findings_release(&findings);
-}
-
 static void describe_fixes(const struct selection *selection, struct util_text *text)
 {
-    const struct ranking *t = &selection->rankings[selection->shown];
     const struct grid_point *written = selection_unfixed_point(selection);
     const uint32_t n = selection->grid->n_fixed_rules;
 
@@ -47,13 +19,11 @@ static void describe_fixes(const struct selection *selection, struct util_text *
     if (selection_has_advice(selection)) {
         util_text_add(text, " The advice tries all failure types, so it can have other fixes.");
     }
-    if (written == NULL || selection_has_advice(selection)) {
-        return;
-    }
-    describe_danger(selection, written, text);
-    if (t->gap == RANKING_NO_LOG && point_writes_log(written) &&
-        !point_writes_log(&t->grid->points[t->center])) {
-        util_text_add(text, " The fixes disable job recovery; --fixes none keeps it.");
+    // The rows with the fixes pass, which says nothing about the job that runs today.
+    if (written != NULL && !selection_has_advice(selection) && written->outcomes.bad > 0) {
+        util_text_add(text, " As written, ");
+        run_outcomes_explain(&written->outcomes, text);
+        util_text_char(text, '.');
     }
 }
 

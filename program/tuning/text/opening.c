@@ -7,10 +7,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tuning/choice/result.h"
 #include "tuning/stored/findings.h"
 #include "tuning/text/text.h"
 #include "util/allocate.h"
 #include "util/shown.h"
+
+#define NOTABLE_SHARE 0.1 // of the runs
 
 // --- clauses -------------------------------------------------------------------------------------
 
@@ -47,14 +50,12 @@ static bool has_both_starts(const struct grid *grid)
 
 static bool is_worse_as_written(const struct grid *a, const struct grid *b)
 {
-    const struct grid_point *own = &a->points[a->current];
-    const struct grid_point *other = &b->points[b->current];
-
-    return run_rank(run_outcomes_bad_share(&own->outcomes), own->all[GRID_LOST_WORK].mean,
-                    run_outcomes_bad_share(&other->outcomes), other->all[GRID_LOST_WORK].mean) > 0;
+    return run_outcomes_bad_share(&a->points[a->current].outcomes) >
+           run_outcomes_bad_share(&b->points[b->current].outcomes) + NOTABLE_SHARE;
 }
 
-// The condition in which the job as written does worst, or GRID_NONE if no fixes were compared.
+// The shown condition, unless the job as written ends badly far more often in another. GRID_NONE if
+// no fixes were compared.
 static uint32_t find_worst_condition(const struct selection *selection)
 {
     uint32_t worst =
@@ -115,11 +116,70 @@ static bool fixes_add_output(const struct ranking *t)
            choice_find_added_output(&before, &after, 1) != CHOICE_NONE;
 }
 
+static int64_t count_added_output(const struct grid *grid)
+{
+    return (int64_t)ranking_count(&grid->points[grid->fixed]).silent -
+           ranking_count(&grid->points[grid->current]).silent;
+}
+
+// `quoted` is the condition whose figures the sentence before has.
+static void describe_added_output(const struct selection *selection, uint32_t quoted,
+                                  struct util_text *text)
+{
+    uint32_t worst = GRID_NONE;
+
+    for (uint32_t c = 0; c < selection->grid->n_conditions; c++) {
+        const struct ranking *t = &selection->rankings[c];
+
+        if (has_both_starts(t->grid) && fixes_add_output(t) &&
+            (worst == GRID_NONE ||
+             count_added_output(t->grid) > count_added_output(selection->rankings[worst].grid))) {
+            worst = c;
+        }
+    }
+    if (worst == GRID_NONE) {
+        return;
+    }
+    const struct grid *grid = selection->rankings[worst].grid;
+
+    util_text_add(text, "They add wrong output");
+    if (worst != quoted) {
+        util_text_add(text, ", most of all with ");
+        util_shown(text, selection->grid->conditions[worst].label);
+        util_text_format(text, " (%" PRIu32 " runs instead of %" PRIu32 ")",
+                         ranking_count(&grid->points[grid->fixed]).silent,
+                         ranking_count(&grid->points[grid->current]).silent);
+    }
+    util_text_add(text, ", so recoup advise will ask you first. ");
+}
+
+// No run need show such damage, and the fixes against it can look like a mere cost.
+static void describe_danger(const struct selection *selection, struct util_text *text)
+{
+    const struct grid_point *written = selection_unfixed_point(selection);
+    struct sweep_findings findings = {0};
+
+    if (written != NULL && sweep_findings_read(&findings, selection->grid, written->stored_label)) {
+        struct run_findings *found = &findings.of_files;
+        const char *lines = util_text_string(found->obstacle.size > 0 ? &found->obstacle
+                                             : found->damage.size > 0 ? &found->damage
+                                                                      : &found->row_doubts);
+
+        if (lines[0] != '\0') {
+            util_text_add(text, "As written, ");
+            util_text_bytes(text, lines, strcspn(lines, ";\n"));
+            util_text_add(text, ". ");
+        }
+    }
+    sweep_findings_release(&findings);
+}
+
 void selection_describe_fixes(const struct selection *selection, struct util_text *text)
 {
     const uint32_t worst = find_worst_condition(selection);
     struct util_text lines = {0};
 
+    describe_danger(selection, text);
     if (worst != GRID_NONE && !selection_is_incomplete(selection)) {
         list_effects(selection, &selection->rankings[worst], &lines);
     }
@@ -136,13 +196,7 @@ void selection_describe_fixes(const struct selection *selection, struct util_tex
                                                     : ", the sweep's fixes ");
     sentence_add_clauses(&lines, text);
     util_text_add(text, ". ");
-    for (uint32_t c = 0; c < selection->grid->n_conditions; c++) {
-        if (has_both_starts(selection->rankings[c].grid) &&
-            fixes_add_output(&selection->rankings[c])) {
-            util_text_add(text, "They add wrong output, so recoup advise will ask you first. ");
-            return;
-        }
-    }
+    describe_added_output(selection, worst, text);
 }
 
 // --- values that fail ----------------------------------------------------------------------------

@@ -79,8 +79,22 @@ void ranking_describe_reason(const struct grid_point *point, struct ranking_row 
     }
 }
 
-bool ranking_says_avoid(struct ranking_row row)
+bool ranking_has_best(const struct ranking *t)
 {
+    return t->best != GRID_NONE && t->gap != RANKING_ONE_MOMENT;
+}
+
+bool ranking_says_avoid(const struct ranking *t, const struct grid_point *point,
+                        struct ranking_row row)
+{
+    // The choice drops a row for a difference that may be chance. That is no reason to warn of it.
+    if (t->best != GRID_NONE && !t->grid->has_earlier_rule &&
+        (row.step == CHOICE_MORE_WRONG_OUTPUT || row.step == CHOICE_MORE_FAILURES)) {
+        const struct rating rating =
+            ranking_rate(t, &t->grid->points[t->best], point, RATING_OUTCOMES);
+
+        return rating.overall == CLAIM_WORSE;
+    }
     return row.step == CHOICE_REJECTED ||
            (row.step >= CHOICE_ADDS_WRONG_OUTPUT && choice_rules_out(row.step));
 }

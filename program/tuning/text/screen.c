@@ -51,7 +51,12 @@ static void describe_gap(const struct ranking *t, struct util_text *text)
                          t->setup.moment);
         break;
     case RANKING_NO_LOG:
-        util_text_add(text, "without job recovery or high availability, no event log is read");
+        util_text_add(text,
+                      t->grid->current != GRID_NONE &&
+                              point_writes_log(&t->grid->points[t->grid->current]) &&
+                              !point_writes_log(&t->grid->points[t->center])
+                          ? "the fixes disable job recovery, so no event log is read"
+                          : "without job recovery or high availability, no event log is read");
         break;
     case RANKING_FEW_RUNS:
         util_text_format(text,
@@ -150,25 +155,25 @@ static void add_worst_condition(const struct grid *grid, struct document *docume
     }
 }
 
-static void add_bad_runs(const struct ranking *t, struct document *document)
+static void add_bad_runs(const struct selection *selection, struct document *document)
 {
-    const struct choice_cell cell = ranking_count(&t->grid->points[t->center]);
-    const struct run_outcomes *outcomes = &t->grid->points[t->center].outcomes;
+    const uint32_t worst = selection_worst_condition(selection);
+    const struct ranking *t = &selection->rankings[worst];
+    const struct grid_point *center = &t->grid->points[t->center];
     struct util_text text = {0};
 
-    if (cell.bad == 0) {
+    if (ranking_count(center).bad == 0) {
         return;
     }
     util_text_add(&text,
-                  t->best != GRID_NONE ? "In the best configuration, " : "In one configuration, ");
-    run_outcomes_explain(outcomes, &text);
-    util_text_char(&text, '.');
-    if (outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT] > 0 &&
-        cell.wrong > outcomes->counts[MODEL_OUTCOME_WRONG_OUTPUT]) {
-        util_text_format(&text,
-                         " With the failed runs that left rows, %" PRIu32 " have wrong output.",
-                         cell.wrong);
+                  ranking_has_best(t) ? "In the best configuration" : "In one configuration");
+    if (selection->n_with_runs > 1) {
+        util_text_add(&text, " for ");
+        util_shown(&text, selection->grid->conditions[worst].label);
     }
+    util_text_add(&text, ", ");
+    run_outcomes_explain(&center->outcomes, &text);
+    util_text_char(&text, '.');
     document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &text);
 }
 
@@ -198,7 +203,7 @@ static void add_answer(const struct selection *selection, struct document *docum
     if (t->gap == RANKING_NO_SETTINGS) {
         add_worst_condition(selection->grid, document);
     } else {
-        add_bad_runs(t, document);
+        add_bad_runs(selection, document);
     }
 }
 
@@ -220,7 +225,7 @@ static void add_varied_answer(const struct selection *selection, struct document
         util_text_add(&text, " The advice below does not use that configuration.");
     }
     document_add(document, DOCUMENT_ANSWER, DOCUMENT_ALWAYS, NULL, &text);
-    add_bad_runs(t, document);
+    add_bad_runs(selection, document);
 }
 
 static void add_compared_answer(const struct selection *selection, struct document *document)

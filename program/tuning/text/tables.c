@@ -170,10 +170,11 @@ static struct ranking_row row_in_section(const struct table *table, uint32_t ind
 // What the choice says of a row, or NULL.
 static const char *find_verdict(const struct table *table, uint32_t index)
 {
-    if (table->t != NULL && index == table->t->best) {
+    if (table->t != NULL && index == table->t->best && ranking_has_best(table->t)) {
         return "best";
     }
-    if (table->t != NULL && ranking_says_avoid(row_in_section(table, index))) {
+    if (table->t != NULL &&
+        ranking_says_avoid(table->t, &table->grid->points[index], row_in_section(table, index))) {
         return "avoid";
     }
     return NULL;
@@ -241,7 +242,7 @@ static void add_results(struct table *table, uint32_t index)
     }
     util_text_format(text, TAB "%" PRIu32 "/%" PRIu32, cell.failed, cell.runs);
     if (table->has_wrong) {
-        util_text_format(text, TAB "%" PRIu32, cell.wrong);
+        util_text_format(text, TAB "%" PRIu32, cell.silent);
     }
     if (table->has_wrong && table->grid->first != NULL) {
         util_text_format(text, "/%" PRIu32, cell.runs);
@@ -620,6 +621,23 @@ static void add_table(struct table *table, enum document_level level, struct doc
     }
 }
 
+// Whether each point is the mean of several failure types.
+static bool pools_failures(const struct grid *grid)
+{
+    const struct grid *source = grid_unpooled(grid);
+    const struct grid_point *point = &grid->points[0];
+
+    for (uint32_t a = 0; a < source->n_axes; a++) {
+        for (uint32_t m = 1; strcmp(source->axes[a].path, "failure") == 0 && m < point->n_members;
+             m++) {
+            if (point->members[m]->values[a] != point->members[0]->values[a]) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 // Returns whether that is one type at random times.
 static bool describe_failure(const struct grid *grid, const struct grid_setup *setup,
                              struct util_text *text)
@@ -628,6 +646,10 @@ static bool describe_failure(const struct grid *grid, const struct grid_setup *s
                         setup->failure != SCENARIO_FAILURE_NONE &&
                         (setup->n_faults == 1 || setup->adds_failure);
 
+    if (pools_failures(grid)) {
+        util_text_add(text, "all swept failure types together");
+        return false;
+    }
     for (uint32_t a = 0; a < grid->n_axes; a++) {
         const struct grid_axis *axis = &grid->axes[a];
 
@@ -727,7 +749,7 @@ static void add_objections(const struct ranking *t, enum document_level level,
         util_text_char(&text, '.');
         named[n++] = i;
         document_add(document, DOCUMENT_NOTE, level,
-                     ranking_says_avoid(t->rows[i]) ? "Avoid" : "Note", &text);
+                     ranking_says_avoid(t, &grid->points[i], t->rows[i]) ? "Avoid" : "Note", &text);
     }
 }
 
@@ -761,7 +783,7 @@ static void add_tables(const struct selection *selection, const struct ranking *
                           .section = GRID_NONE};
 
     for (uint32_t i = 0; !table.has_wrong && i < table.grid->n_points; i++) {
-        table.has_wrong = ranking_count(&table.grid->points[i]).wrong > 0;
+        table.has_wrong = ranking_count(&table.grid->points[i]).silent > 0;
     }
     add_caption(&table, t, condition, level, document);
     if (level != DOCUMENT_VERBOSE) {
@@ -788,7 +810,7 @@ static void add_condition_results(struct table *table, const struct ranking *t, 
 
     util_text_format(text, TAB "%" PRIu32 "/%" PRIu32, cell.failed, cell.runs);
     if (table->has_wrong) {
-        util_text_format(text, TAB "%" PRIu32, cell.wrong);
+        util_text_format(text, TAB "%" PRIu32, cell.silent);
     }
     table_add_mean(point, GRID_LOST_WORK, table->work, text);
     if (table->has_change) {
@@ -836,9 +858,9 @@ static void add_summary(const struct selection *selection, struct document *docu
         const struct ranking *t = &selection->rankings[c];
 
         table.has_wrong |= selection_has_runs(selection, c) &&
-                           ranking_count(&t->grid->points[t->center]).wrong > 0;
+                           ranking_count(&t->grid->points[t->center]).silent > 0;
         table.has_wrong |= table.has_change && t->grid->current != GRID_NONE &&
-                           ranking_count(&t->grid->points[t->grid->current]).wrong > 0;
+                           ranking_count(&t->grid->points[t->grid->current]).silent > 0;
     }
     util_text_format(&table.text,
                      "Condition" TAB "Best setting" TAB "Failed%s" TAB "Lost" UNIT "%s%s" TAB

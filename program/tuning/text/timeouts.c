@@ -90,7 +90,7 @@ static void add_outcomes(const struct grid *grid, const struct grid_point *point
     }
     util_text_format(text, TAB "%" PRIu32 "/%" PRIu32, cell.failed, cell.runs);
     if (has_wrong) {
-        util_text_format(text, TAB "%" PRIu32, cell.wrong);
+        util_text_format(text, TAB "%" PRIu32, cell.silent);
     }
 }
 
@@ -183,7 +183,7 @@ static bool any_has_wrong_output(const struct grid *whole)
     for (const struct grid *s = whole->sensitivities;
          s < whole->sensitivities + whole->n_sensitivities; s++) {
         for (uint32_t i = 0; i < s->n_points; i++) {
-            if (ranking_count(&s->points[i]).wrong > 0) {
+            if (ranking_count(&s->points[i]).silent > 0) {
                 return true;
             }
         }

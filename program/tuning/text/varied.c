@@ -42,7 +42,7 @@ static void list_gains(const struct ranking *t, struct util_text *lines)
 
     if (before.runs == after.runs) {
         add_count_change("fails", before.failed, after.failed, after.runs, lines);
-        add_count_change("has wrong output in", before.wrong, after.wrong, after.runs, lines);
+        add_count_change("has wrong output in", before.silent, after.silent, after.runs, lines);
     }
     for (size_t i = 0; i < sizeof(costs) / sizeof(costs[0]); i++) {
         const struct rating_change change = rating.of[costs[i].measure];

@@ -46,6 +46,33 @@ def row(screen: str, start: str) -> list[str]:
     return re.split(r'  +', match[0].strip())
 
 
+class Worst(Case):
+    def test_a_job_that_can_lose_rows_opens_with_that(self) -> None:
+        self.user.write('flink.yaml', KUBERNETES)
+        self.user.write('job.yaml', EXPORT.replace('sink: kafka', 'sink: sql-filesystem').replace(
+            'job:', 'job:\n  overwrite: true\n  publish: 1 s'))
+        self.assertRegex(opening(self.sweep('job.yaml')),
+                         r'^As written, .* loses rows \(OVERWRITE\)\. .* the fixes disable job')
+
+    def test_the_worst_failure_type_stands_for_all(self) -> None:
+        self.user.write('flink.yaml', UNFIXED)
+        self.user.write('job.yaml', SINK_JOB)
+        screen = self.sweep('job.yaml', '--vary=min-pause=1s', '--failure=all')
+        rows = re.findall(r'(?m)^(failure=\S+) .*? \d+/200 +(\d+) ', screen)
+        worst, runs = max(rows, key=lambda each: int(each[1]))
+        self.assertGreater(int(runs), int(dict(rows)['failure=crash']))
+        self.assertRegex(opening(screen), rf'best configuration for {worst}, [^.]*\b{runs}\b')
+        self.assertRegex(screen, r'(?m)^ +as written +(199|200)/200 +0 ')
+        pooled = self.user.run('recommend', 'study.db', '--across=failure', codes=(0, 1)).stdout
+        self.assertRegex(opening(pooled), '^With all swept failure types together, ')
+
+    def test_a_condition_opens_with_the_job_s_own_value(self) -> None:
+        self.user.write('flink.yaml', KUBERNETES)
+        self.user.write('job.yaml', STOCK)
+        text = opening(self.sweep('job.yaml', '--vary=cluster.workers=3,4'))
+        self.assertRegex(text, '^With workers=4, ')
+
+
 class Opening(Case):
     def test_the_fixes_come_first_with_their_failed_runs(self) -> None:
         self.user.write('flink.yaml', KUBERNETES)
