@@ -69,6 +69,11 @@ class Tidy(unittest.TestCase):
             self.finds('program/database/a.c', text, 'a.c:2: asks for the version of a format')
             self.assertNotIn('version', tidy({'program/database/migrate.c': text})[1])
 
+    def test_lookups_of_rules_neither_rise_nor_fall_unnoticed(self):
+        for calls, words in (1000, 'give its entry a field'), (1, 'lower RULE_LOOKUPS'):
+            self.finds('program/hazards/catalogue.c', LICENCE + 'hazard_find("A");\n' * calls,
+                       '%d calls find a rule' % calls, words)
+
     def test_arrows(self):
         self.finds('sim/a.c', LICENCE + '#include "models/run.h"\n', 'sim/a.c:2: includes')
         self.finds('recovery/a.c', '#include "sim/queue.h"\n', 'recovery/a.c:1: includes')

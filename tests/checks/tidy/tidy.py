@@ -118,6 +118,10 @@ VERSION_TEST = re.compile(
     r'\s*(?:[<>]=?\s*(?:\d|\w+_VERSION\b)|[=!]=\s*[1-9])'
     r'|PRAGMA user_version"|\b\w*(?:predates|_as_before)\w*\(')
 
+# Facts about a rule belong in its entry, so the calls that find one by its name may only get fewer.
+CATALOGUE = 'program/hazards/catalogue.c'
+RULE_LOOKUPS = 93
+
 ASSERTION = re.compile(
     r'\b(?:[A-Z][A-Z0-9]*_)*(?:ASSERT|ALWAYS|CHECK)(?:_[A-Z]+)?\s*\('
     r'|\b(?:_Static_assert|static_assert)\s*\(')
@@ -416,6 +420,20 @@ def check_files(tidy):
             check_script(tidy, name, text)
 
 
+def check_rule_lookups(tidy):
+    if CATALOGUE not in tidy.files:
+        return
+    count = sum(tidy.text(name).count('hazard_find("') for name in tidy.files
+                if name.startswith('program/') and is_c(name)
+                and not name.startswith('program/hazards/entries/'))
+    if count > RULE_LOOKUPS:
+        tidy.report(CATALOGUE, 1, '%d calls find a rule by its name, the limit is %d; give its '
+                    'entry a field or a function instead' % (count, RULE_LOOKUPS))
+    elif count < RULE_LOOKUPS:
+        tidy.report(CATALOGUE, 1, 'only %d calls find a rule by its name; lower RULE_LOOKUPS in '
+                    'tidy.py to that' % count)
+
+
 def summarize_lengths(tidy):
     product = [f.lines for name, found in tidy.functions.items() for f in found
                if not name.startswith(('tests/', 'bench/'))]
@@ -467,6 +485,7 @@ def main():
     else:
         check_files(tidy)
         check_crowds(tidy)
+        check_rule_lookups(tidy)
         summarize_lengths(tidy)
         summarize_assertions(tidy)
     for finding in tidy.findings:
