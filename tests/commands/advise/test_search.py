@@ -153,7 +153,8 @@ class Search(Decisions):
         advice = self.advise('paused.yaml', '--no-tune')
         self.assertGreater(max(silent for _, silent in advised(advice).values()), 0)
         self.assertRegex(opening(self.text('paused.yaml', '--no-tune')),
-                         r'even if you decline more fixes, [\d.]+% of the runs finish with duplicate rows')
+                         r'even if you decline more fixes, [\d.]+% of the runs finish with '
+                         r'duplicate rows')
 
     def test_a_job_without_options_opens_with_its_decision(self):
         screen = self.text('rows.yaml', '--no-tune')
