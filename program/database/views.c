@@ -85,7 +85,7 @@ static void name_setting(sqlite3_context *context, int n_arguments, sqlite3_valu
 static void add_table_column(struct util_text *columns, const char *name, const char *axis_ids)
 {
     add_quoted(columns,
-               ", iif(is_as_written OR (section_id NOT IN (%s) AND NOT EXISTS (SELECT 1 FROM axis"
+               ", iif(lacks_fixes OR (section_id NOT IN (%s) AND NOT EXISTS (SELECT 1 FROM axis"
                " WHERE id IN (%s) AND role = 'condition')), NULL, v_setting.\"%w\") AS \"%w\"",
                axis_ids, axis_ids, name, name);
 }
@@ -105,7 +105,8 @@ static void add_settings(struct database *database, struct util_text *columns,
         " SELECT iif(title IN ('sweep', 'failure', 'runs', 'failed', 'wrong_output',"
         "  'lost_slot_hours',"
         "  'delay_min', 'bytes_written', 'requests', 'is_current', 'is_recommended', "
-        "  'point_id', 'lost_change_percent', 'weight', 'section', 'is_as_written'), 'axis_', '')"
+        "  'point_id', 'lost_change_percent', 'weight', 'section', 'is_as_written',"
+        "  'finished_wrong_output'), 'axis_', '')"
         " || title || iif(k > 1, '_' || k, ''), group_concat(id),"
         " max(path <> '" SCENARIO_SWEEP_FIXES_AXIS
         "' AND sweep_id NOT IN (" DATABASE_SENSITIVITY_SWEEPS_SQL "))"
@@ -233,19 +234,26 @@ static void define_table(struct util_text *sql, const char *columns)
         "CREATE VIEW v_table AS WITH listed AS ("
         "  SELECT point.id AS point_id, point.sweep_id, EXISTS (SELECT 1 FROM axis_value JOIN axis"
         "    ON axis.id = axis_id WHERE point_id = point.id AND text = 'none'"
-        "    AND path = '" SCENARIO_SWEEP_FIXES_AXIS "') AS is_as_written"
+        "    AND path = '" SCENARIO_SWEEP_FIXES_AXIS "') AS lacks_fixes,"
+        // A compared file has no fixes either, but keeps its name.
+        "    EXISTS (SELECT 1 FROM point_origin, axis WHERE point_id = point.id AND is_current"
+        "    AND axis.sweep_id = point.sweep_id AND role = 'setting'"
+        "    AND path = '" SCENARIO_SWEEP_CONFIG_AXIS "') AS is_own_file"
         "  FROM point WHERE sweep_id NOT IN (" DATABASE_SENSITIVITY_SWEEPS_SQL ")),"
         " section AS ("
         "  SELECT point_id, axis.id AS section_id, name AS section,"
         "    count(*) OVER (PARTITION BY axis.id, center_point_id) AS n_rows"
         "  FROM step JOIN listed USING (point_id)"
         "  JOIN axis ON axis.sweep_id = listed.sweep_id AND axis.n = axis_n"
-        "  WHERE NOT is_as_written),"
+        "  WHERE NOT lacks_fixes),"
         " shown AS ("
-        "  SELECT point_id, is_as_written, section_id, section FROM listed"
+        "  SELECT point_id, lacks_fixes, is_own_file, section_id, section FROM listed"
         "  LEFT JOIN (SELECT * FROM section WHERE n_rows > 1) USING (point_id))"
-        " SELECT sweep, section%s, is_as_written, condition_label, failure, runs, failed,"
-        "   wrong_output, lost_slot_hours, delay_min, bytes_written, requests, verdict,"
+        " SELECT sweep, section%s, lacks_fixes OR is_own_file AS is_as_written,"
+        "   condition_label, failure, runs, failed, wrong_output,"
+        "   (SELECT count(*) FROM run WHERE run.point_id = shown.point_id AND state = 'FINISHED'"
+        "     AND " DATABASE_WRONG_OUTPUT_SQL ") AS finished_wrong_output,"
+        "   lost_slot_hours, delay_min, bytes_written, requests, verdict,"
         "   change_state, point_id"
         " FROM shown JOIN v_setting USING (point_id);\n",
         columns);

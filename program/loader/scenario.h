@@ -86,6 +86,10 @@ struct scenario_tried_value {
     bool differs;
 };
 
+// Whether the files have changed such a value from `before`, and the scenario's key hides that from
+// the runs.
+bool scenario_hides_change(const struct scenario_tried_value *value, const char *before);
+
 struct config;
 struct config_sink;
 

@@ -9,6 +9,7 @@
 #include "experiment/run/assumptions.h"
 #include "fixes/own_faults.h"
 #include "hazards/check.h"
+#include "loader/flink_keys.h"
 #include "tuning/choice/result.h"
 #include "tuning/job.h"
 #include "tuning/stored/findings.h"
@@ -128,6 +129,79 @@ static void find_assumptions(const struct scenario *scenario, struct sweep_findi
     }
 }
 
+static const char *shown_value(const struct scenario *scenario, const char *key)
+{
+    for (uint32_t i = 0; i < scenario->n_tried_values; i++) {
+        if (strcmp(scenario->tried_values[i].key, key) == 0) {
+            return scenario->tried_values[i].shown;
+        }
+    }
+    return "";
+}
+
+// Appends a line for each option that `one` sets, no run reads, and `other` has otherwise.
+static void list_unmodelled(const struct scenario *one, const struct scenario *other,
+                            const char *label, struct util_text *lines)
+{
+    for (uint32_t i = 0; i < one->n_not_modelled; i++) {
+        const char *key = one->not_modelled[i];
+
+        if (strcmp(scenario_flink_value(one->flink, CONFIG_MASTER, key).text,
+                   scenario_flink_value(other->flink, CONFIG_MASTER, key).text) != 0) {
+            util_text_format(lines, "%s changes %s, which affects recovery but is not simulated\n",
+                             label, key);
+        }
+    }
+}
+
+// `check` cannot tell after such a change either. The base stands for its baseline.
+static void find_ignored_changes(const struct scenario *base, const struct scenario *file,
+                                 struct util_text *lines)
+{
+    const char *name = file->n_config_paths > 0 ? file->config_paths[0] : "the configuration";
+
+    for (uint32_t i = 0; i < file->n_tried_values; i++) {
+        const struct scenario_tried_value *value = &file->tried_values[i];
+
+        if (scenario_hides_change(value, shown_value(base, value->key))) {
+            util_text_format(lines,
+                             "the runs ignore a change in %s, because the scenario sets %s to %s; "
+                             "remove that key, or give it the file's value\n",
+                             name, value->key, value->stated);
+        }
+    }
+    list_unmodelled(file, base, name, lines);
+    list_unmodelled(base, file, name, lines);
+}
+
+// The job as written, or else the first file of the same condition.
+static const struct scenario_point *base_of(const struct scenario_sweep *sweep,
+                                            const struct scenario_point *point)
+{
+    const uint32_t current = sweep->conditions[point->condition].current_point;
+    const struct scenario_point *first = sweep->points;
+
+    while (first->condition != point->condition) {
+        first++;
+    }
+    return current != SCENARIO_SWEEP_NO_POINT ? &sweep->points[current] : first;
+}
+
+static void compare_with_base(const struct scenario_sweep *sweep,
+                              const struct scenario_point *point, const struct scenario *file,
+                              struct sweep_findings *findings)
+{
+    const struct scenario_point *other = base_of(sweep, point);
+    struct scenario base = {0};
+
+    if (other != point &&
+        scenario_or_exit(scenario_point_load(sweep, other, sweep->seed, &base)) == SCENARIO_OK) {
+        find_ignored_changes(&base, file, &findings->of_files.obstacle);
+        findings->rejecting_rule = ranking_rule_against_file(&base, file);
+    }
+    scenario_release(&base);
+}
+
 // A point whose files have changed since its runs gets no findings, and so stays unjudged.
 static int prepare_point(struct sweep_judge *judge, const struct scenario_point *point,
                          const struct grid *grid, bool is_judged)
@@ -148,11 +222,29 @@ static int prepare_point(struct sweep_judge *judge, const struct scenario_point 
     if (is_complete) {
         run_findings_of(&scenario, &findings.of_files);
         find_assumptions(&scenario, &findings);
+        if (compares_files(sweep)) {
+            compare_with_base(sweep, point, &scenario, &findings);
+        }
         code = sweep_findings_store(&findings, grid, point->label);
     }
     sweep_findings_release(&findings);
     scenario_release(&scenario);
     return code;
+}
+
+int sweep_prepare_comparison(const struct scenario_sweep *sweep, struct grid *grid)
+{
+    struct sweep_judge judge = {.sweep = sweep};
+
+    if (!compares_files(sweep)) {
+        return SQLITE_OK;
+    }
+    int code = database_execute(&grid->database, "SAVEPOINT findings");
+
+    for (uint32_t p = 0; code == SQLITE_OK && p < sweep->n_points; p++) {
+        code = prepare_point(&judge, &sweep->points[p], grid, false);
+    }
+    return code == SQLITE_OK ? database_execute(&grid->database, "RELEASE findings") : code;
 }
 
 static bool is_before(const void *left, const void *right, const void *context)

@@ -19,6 +19,9 @@ struct sweep_judge {
 // stores the findings of its share of all points, and tests no `expect`. Returns a SQLite code.
 int sweep_prepare_verdict(struct sweep_judge *judge, struct grid *grid,
                           const struct selection *selection);
+// If a sweep compares files, stores the findings of all its points, because they decide which file
+// is best. Returns a SQLite code.
+int sweep_prepare_comparison(const struct scenario_sweep *sweep, struct grid *grid);
 // The runs that such a test of the best point takes in each condition; 0 if there is none.
 uint64_t sweep_count_expect_runs(const struct sweep_judge *judge);
 

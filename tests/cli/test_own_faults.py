@@ -347,11 +347,11 @@ class Idle(Case):
         self.job(CRASH)
         for name, pause in (('a.yaml', '1 s'), ('b.yaml', '2 s'), ('c.yaml', '3 s')):
             self.configure(ADVISED | {PAUSE: pause}, name)
-        # Without a second axis, the configuration of --config would be the base of a comparison.
+        # The configuration of --config is the job's own, so it is a further condition.
         words = ('job.yaml', '--vary', 'config-file=a.yaml,b.yaml', '--vary', 'flush-interval=1s',
                  '--runs', 2, '--config')
-        self.sweep(*words, 'c.yaml')
-        self.assertRegex(self.errors, 'no run uses .*c.yaml')
+        self.assertIn('as-written', self.sweep(*words, 'c.yaml'))
+        self.assertNotIn('no run uses', self.errors)
         self.sweep(*words, 'a.yaml')
         self.assertNotIn('no run uses', self.errors)
         self.sweep_file('set: {min-pause: 9 s}\naxes: [{path: min-pause, values: [1 s, 2 s]}]\n'

@@ -35,7 +35,8 @@ int cli_sweeper_init(struct cli_sweeper *c)
     const struct cli_arguments *arguments = c->advisor->shared.arguments;
     const struct cli_output_file file = {"db", UTIL_OUTPUT_DATABASE};
 
-    c->options = (struct sweep_options){.sweep = &c->sweep,
+    c->options = (struct sweep_options){.prepare = sweep_prepare_comparison,
+                                        .sweep = &c->sweep,
                                         .database = cli_arguments_value(arguments, "db"),
                                         .version = RECOUP_VERSION,
                                         .workers = c->advisor->shared.workers,

@@ -17,14 +17,10 @@ static const char *find_recorded(const struct scenario_baseline *baseline, const
     return "";
 }
 
-// If the scenario has no value, or that of the files, the runs show the effect of a change.
 static bool is_hidden_change(const struct scenario_tried_value *value,
                              const struct scenario_baseline *baseline)
 {
-    const bool follows_files =
-        value->stated[0] == '\0' || (value->shown[0] != '\0' && !value->differs);
-
-    return !follows_files && strcmp(value->shown, find_recorded(baseline, value->key)) != 0;
+    return scenario_hides_change(value, find_recorded(baseline, value->key));
 }
 
 static void describe(const struct scenario_tried_value *value,

@@ -68,6 +68,14 @@ int grid_review_init(struct grid_review *review, const struct grid *grid,
     return grid->queries->code;
 }
 
+void grid_review_borrow(struct grid_review *review, const struct scenario *scenario)
+{
+    *review =
+        (struct grid_review){.restored = true, .context = hazard_context_of_scenario(scenario)};
+    review->context.today = scenario->today[0] != '\0' ? scenario->today : NULL;
+    hazard_lint(&review->context, &review->report);
+}
+
 void grid_review_release(struct grid_review *review)
 {
     hazard_report_release(&review->report);
@@ -142,6 +150,16 @@ static bool reports_error(const struct grid_review *review, const struct hazard 
     return finding != NULL && finding->severity == HAZARD_ERROR;
 }
 
+void grid_review_setting(const struct grid_review *review, const char *path,
+                         struct grid_setting *setting)
+{
+    setting->flagged = review_value(review, path);
+    setting->is_error = reports_error(review, setting->flagged);
+    // A scenario that cannot be restored has a zeroed pause, which says nothing.
+    setting->can_stop_logging = review->context.scenario != NULL &&
+                                can_stop_logging(&review->context.scenario->config, path);
+}
+
 static void flag_point(const struct grid *grid, struct grid_point *point)
 {
     struct grid_review review;
@@ -151,12 +169,7 @@ static void flag_point(const struct grid *grid, struct grid_point *point)
     point->unchecked = !review.restored;
     point->heap_estimated_bytes = point->heap_needed_bytes > 0 ? review.heap_estimated_bytes : 0;
     for (uint32_t a = 0; a < grid->n_axes; a++) {
-        point->settings[a].flagged = review_value(&review, grid->axes[a].path);
-        point->settings[a].is_error = reports_error(&review, point->settings[a].flagged);
-        // A scenario that cannot be restored has a zeroed pause, which says nothing.
-        point->settings[a].can_stop_logging =
-            review.context.scenario != NULL &&
-            can_stop_logging(&review.scenario.config, grid->axes[a].path);
+        grid_review_setting(&review, grid->axes[a].path, &point->settings[a]);
         if (point->flagged == NULL) {
             point->flagged = point->settings[a].flagged;
         }
@@ -187,7 +200,10 @@ void grid_flag_points(struct grid *grid)
     bool has_options = false;
 
     for (uint32_t a = 0; a < grid->n_axes; a++) {
-        has_options = has_options || option_of(grid->axes[a].path) != NULL;
+        const struct grid_axis *axis = &grid->axes[a];
+
+        has_options = has_options || option_of(axis->path) != NULL ||
+                      (!axis->is_condition && strcmp(axis->path, SCENARIO_SWEEP_CONFIG_AXIS) == 0);
     }
     for (uint32_t i = 0; has_options && i < grid->n_points; i++) {
         grid->points[i].pending = grid->points[i].n_runs > 0;

@@ -18,8 +18,15 @@ struct grid_review {   // must not be moved
 // Restores the scenario of a point and lints it. To be released in all cases.
 int grid_review_init(struct grid_review *review, const struct grid *grid,
                      const struct grid_point *point);
+// Lints a scenario that was loaded from its files, and so has their comments. It must outlive the
+// review, whose own `scenario` stays zeroed.
+void grid_review_borrow(struct grid_review *review, const struct scenario *scenario);
 // Frees a review. Accepts a zeroed one.
 void grid_review_release(struct grid_review *review);
+
+// Sets `flagged`, `is_error` and `can_stop_logging` for the reviewed value of a path.
+void grid_review_setting(const struct grid_review *review, const char *path,
+                         struct grid_setting *setting);
 
 // Sets `flagged` and `unchecked` in all points and their settings. Restoring a scenario is slow, so
 // the points of a large sweep stay `pending` and count as unflagged. Whoever selects a pending

@@ -16,6 +16,7 @@ static void add_damage(const struct hazard_finding *finding, struct run_findings
     const struct hazard *hazard = finding->hazard;
 
     if (finding->severity == HAZARD_ERROR && hazard != hazard_of_root(MODEL_ROOT_SINK_TWICE)) {
+        findings->damaging_rule = findings->damage.size == 0 ? hazard : findings->damaging_rule;
         util_text_format(&findings->damage,
                          "%s (%s); follow `recoup help %s`, or accept it with the comment "
                          "`# recoup: allow %s until YYYY-MM-DD, REASON`\n",

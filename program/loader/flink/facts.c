@@ -124,6 +124,15 @@ static void keep_tried_value(struct scenario_loader *loader, const struct scenar
         .differs = stated != NULL && shown->value != NULL && !shown->agrees};
 }
 
+// If the scenario has no value, or that of the files, the runs show the effect of a change.
+bool scenario_hides_change(const struct scenario_tried_value *value, const char *before)
+{
+    const bool follows_files =
+        value->stated[0] == '\0' || (value->shown[0] != '\0' && !value->differs);
+
+    return !follows_files && strcmp(value->shown, before) != 0;
+}
+
 bool scenario_merge_fact(struct scenario_loader *loader, enum scenario_fact fact,
                          const struct scenario_node *stated, const struct scenario_evidence *shown)
 {

@@ -323,6 +323,46 @@ static void load_starts(struct sweep_reader *reader, bool with_fixes, bool adds_
     }
 }
 
+// Gets the key of the first condition that has a value of an axis; "" if it is not valid.
+static void find_condition_key(struct sweep_reader *reader, uint32_t axis, uint32_t value,
+                               char key[SCENARIO_SWEEP_KEY_SIZE])
+{
+    uint32_t values[SCENARIO_SWEEP_AXES_MAX] = {0};
+    struct scenario scenario;
+    values[axis] = value;
+    key[0] = '\0';
+    if (load(reader, (struct sweep_selection){.values = values, .only_conditions = true},
+             &scenario)) {
+        scenario_point_key(scenario.canonical, key);
+    }
+    finish(reader, &scenario);
+}
+
+// The job's own configuration is a further condition, unless a listed file gives the same runs.
+static void add_own_config_condition(struct sweep_reader *reader, uint32_t a)
+{
+    char own[SCENARIO_SWEEP_KEY_SIZE];
+    char listed[SCENARIO_SWEEP_KEY_SIZE];
+    const uint32_t index = find_own_config(reader, &reader->axes[a]);
+    find_condition_key(reader, a, index, own);
+    bool is_new = own[0] != '\0';
+    for (uint32_t i = 0; is_new && i < index; i++) {
+        find_condition_key(reader, a, i, listed);
+        is_new = strcmp(listed, own) != 0;
+    }
+    reader->axes[a].n_values = is_new ? index + 1 : index;
+}
+
+static bool lists_conditions(const struct sweep_reader *reader)
+{
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        if (reader->axes[a].is_condition && reader->axes[a].n_listed == 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
 // If the fixes change the path of a condition axis, both of its values become conditions.
 static void add_own_condition(struct sweep_reader *reader)
 {
@@ -332,6 +372,10 @@ static void add_own_condition(struct sweep_reader *reader)
         load_start(reader, (struct sweep_selection){0}, true, &start);
     }
     for (uint32_t a = 0; a < reader->n_axes; a++) {
+        const struct sweep_axis *axis = &reader->axes[a];
+        if (axis->configs && axis->is_condition && axis->n_with == 0 && lists_conditions(reader)) {
+            add_own_config_condition(reader, a);
+        }
         reader->axes[a].n_listed = reader->axes[a].n_values;
     }
 }
@@ -339,10 +383,8 @@ static void add_own_condition(struct sweep_reader *reader)
 static void add_listed_conditions(struct sweep_reader *reader)
 {
     uint32_t values[SCENARIO_SWEEP_AXES_MAX] = {0};
-    for (uint32_t a = 0; a < reader->n_axes; a++) {
-        if (reader->axes[a].is_condition && reader->axes[a].n_listed == 0) {
-            return;
-        }
+    if (!lists_conditions(reader)) {
+        return;
     }
     for (bool more = sweep_product_fits(reader); more; more = sweep_product_next(reader, values)) {
         (void)sweep_condition_of(reader, values);

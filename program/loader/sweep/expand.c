@@ -8,6 +8,7 @@
 
 #include "loader/sweep/parts.h"
 #include "models/tracked.h"
+#include "util/names.h"
 
 #define CHANGES_MAX                                                                                \
     (SWEEP_EXTRA_SETTINGS_MAX + 2 * SCENARIO_SWEEP_SETTINGS_MAX +                                  \
@@ -528,6 +529,46 @@ static void find_equal(struct combinations *c)
     }
 }
 
+static bool have_same_files(struct sweep_reader *reader, const struct scenario_point *a,
+                            const struct scenario_point *b)
+{
+    struct scenario left;
+    struct scenario right;
+    const int first = sweep_load(reader, sweep_select_point(reader, a->values), NULL, NULL, &left);
+    const int second =
+        sweep_load(reader, sweep_select_point(reader, b->values), NULL, NULL, &right);
+    bool are_same = left.n_config_paths == right.n_config_paths;
+    for (uint32_t i = 0; are_same && i < left.n_config_paths; i++) {
+        are_same = strcmp(left.config_paths[i], right.config_paths[i]) == 0 ||
+                   util_is_same_file(left.config_paths[i], right.config_paths[i]);
+    }
+    scenario_release(&left);
+    scenario_release(&right);
+    if (first == SCENARIO_ENOMEM || second == SCENARIO_ENOMEM) {
+        scenario_out_of_memory(&reader->loader.memory);
+    }
+    return are_same;
+}
+
+// Only the job's own file may stand for the job as written. Rules can judge another one
+// differently.
+static void reject_equal_file(struct sweep_reader *reader, const struct scenario_point *listed,
+                              const struct scenario_point *own)
+{
+    for (uint32_t a = 0; a < reader->n_axes; a++) {
+        const struct sweep_value *value = &reader->axes[a].values[listed->values[a]];
+        if (reader->axes[a].configs && listed->values[a] != own->values[a] &&
+            !have_same_files(reader, listed, own)) {
+            scenario_error(
+                &reader->loader, value->node->place,
+                "'%s' differs from the job as written only in what the runs ignore, such "
+                "as options that are not simulated or that the scenario overrides; "
+                "remove it here, and test it with recoup check --config",
+                scenario_quote(&reader->loader, value->text));
+        }
+    }
+}
+
 // The point may exist already. For example, the fixes may change nothing that is simulated, or only
 // what an axis changes too.
 static void add_start(struct combinations *c, const struct sweep_start *start)
@@ -543,7 +584,9 @@ static void add_start(struct combinations *c, const struct sweep_start *start)
         return;
     }
     resolve(c, &c->points[last]);
-    if (enter_content(c, last) != NULL) {
+    const struct scenario_point *equal = enter_content(c, last);
+    if (equal != NULL) {
+        reject_equal_file(c->reader, equal, &c->points[last]);
         c->n_points = last;
     }
 }

@@ -41,8 +41,8 @@ static const struct sweep_key rows[] = {
           "Changes to the scenario in every configuration: a value for each path or short name."),
     SCALAR(SWEEP_ROOT, "tune", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
            "Adds the current value to each axis. "
-           "Each condition gets its own current settings. An axis `config-file` with the role "
-           "setting gets the job's own configuration."),
+           "Each condition gets its own current settings. An axis `config-file` gets "
+           "the job's own configuration."),
     SCALAR(
         SWEEP_ROOT, "one-at-a-time", SCENARIO_BOOLEAN, NULL, 0, 0, false, "false",
         "With `tune`: in each condition, varies one setting at a time, from the last to the first, "

@@ -3,7 +3,8 @@
 
 #include <string.h>
 
-#define FILES_MAX 16u // each is rated against all others
+#include "database/grid/review.h"
+#include "tuning/stored/findings.h"
 
 uint32_t comparison_index(const struct comparison *c, uint32_t in_case, uint32_t file)
 {
@@ -53,7 +54,8 @@ static uint32_t find_axis(const struct grid *grid)
         if (!ranking_is_varied(axis)) {
             continue;
         }
-        if (strcmp(axis->path, SCENARIO_SWEEP_CONFIG_AXIS) != 0 || axis->n_values > FILES_MAX) {
+        if (strcmp(axis->path, SCENARIO_SWEEP_CONFIG_AXIS) != 0 ||
+            axis->n_values > COMPARISON_FILES_MAX) {
             return GRID_NONE;
         }
         found = a;
@@ -73,6 +75,59 @@ static bool has_all_points(const struct comparison *c)
     return true;
 }
 
+// Only the stored findings know the job's scripts, and the comments that accept a rule.
+static struct comparison_objection find_objection(const struct comparison *c, uint32_t file)
+{
+    struct comparison_objection found = {0};
+
+    for (uint32_t k = 0; k < c->grid->n_conditions; k++) {
+        const struct grid *part = c->rankings[k].grid;
+        const struct grid_point *point = comparison_point(c, k, file);
+        struct sweep_findings findings;
+
+        if (sweep_findings_read(&findings, c->grid, point->stored_label)) {
+            found.damage = found.damage != NULL ? found.damage : findings.of_files.damaging_rule;
+            found.setting = found.setting != NULL ? found.setting : findings.rejecting_rule;
+        }
+        sweep_findings_release(&findings);
+        if (found.setting == NULL) {
+            ranking_flag_current(part);
+            grid_flag_point(part, point);
+            found.setting = ranking_rejecting_rule(part, point);
+        }
+    }
+    return found;
+}
+
+// Wrong output is worse than any risk of a setting.
+const struct hazard *comparison_rejecting_rule(const struct comparison *c, uint32_t file)
+{
+    const struct comparison_objection *own = &c->objections[file];
+    const struct hazard *rule = NULL;
+
+    for (const struct comparison_objection *other = c->objections;
+         other < c->objections + c->n_files; other++) {
+        if (own->damage != NULL && other->damage == NULL) {
+            return own->damage;
+        }
+        if (other->setting == NULL && (other->damage == NULL || own->damage != NULL)) {
+            rule = own->setting;
+        }
+    }
+    return rule;
+}
+
+// A risky setting does not make up for another file's failed runs or wrong output.
+static bool beats(const struct comparison *c, uint32_t in_case, uint32_t winner, uint32_t loser)
+{
+    const struct rating rating = comparison_rate(c, in_case, winner, loser);
+    const struct hazard *rule = comparison_rejecting_rule(c, winner);
+
+    return rating.overall == CLAIM_WORSE &&
+           (rule == NULL ||
+            (rule != c->objections[winner].damage && rating.deciding < RATING_LOST_WORK));
+}
+
 static uint32_t count_defeats(const struct comparison *c, uint32_t file)
 {
     uint32_t n = 0;
@@ -81,7 +136,7 @@ static uint32_t count_defeats(const struct comparison *c, uint32_t file)
         bool is_beaten = false;
 
         for (uint32_t other = 0; !is_beaten && other < c->n_files; other++) {
-            is_beaten = other != file && comparison_rate(c, k, other, file).overall == CLAIM_WORSE;
+            is_beaten = other != file && beats(c, k, other, file);
         }
         n += is_beaten;
     }
@@ -94,16 +149,22 @@ static double bytes_of(const struct comparison *c, uint32_t file)
 }
 
 // Among equals, the base needs no change, and otherwise the fewest bytes win.
+static bool wins_tie(const struct comparison *c, uint32_t file)
+{
+    return file == c->base || (c->leader != c->base && bytes_of(c, file) < bytes_of(c, c->leader));
+}
+
 static void find_best(struct comparison *c)
 {
-    uint32_t fewest = count_defeats(c, c->base);
+    uint32_t fewest = UINT32_MAX;
 
-    c->leader = c->base;
     for (uint32_t file = 0; file < c->n_files; file++) {
-        const uint32_t n = file != c->base ? count_defeats(c, file) : UINT32_MAX;
+        if (comparison_rejecting_rule(c, file) != NULL) {
+            continue;
+        }
+        const uint32_t n = count_defeats(c, file);
 
-        if (n < fewest ||
-            (n == fewest && c->leader != c->base && bytes_of(c, file) < bytes_of(c, c->leader))) {
+        if (n < fewest || (n == fewest && wins_tie(c, file))) {
             fewest = n;
             c->leader = file;
         }
@@ -125,6 +186,9 @@ struct comparison comparison_of(const struct grid *grid, const struct ranking *r
     for (const struct grid_point *p = grid->points; p < grid->points + grid->n_points; p++) {
         c.base = p->is_current ? p->values[c.axis] : c.base;
         c.has_own_base |= p->is_current;
+    }
+    for (uint32_t file = 0; file < c.n_files; file++) {
+        c.objections[file] = find_objection(&c, file);
     }
     find_best(&c);
     return c;

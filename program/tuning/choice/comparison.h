@@ -7,6 +7,13 @@
 
 #include "tuning/choice/ranking.h"
 
+#define COMPARISON_FILES_MAX 16u // each is rated against all others
+
+struct comparison_objection {     // what the rules say of a file; each may be NULL
+    const struct hazard *damage;  // an error that makes the output wrong, and that no file accepts
+    const struct hazard *setting; // that rules out one of its values, as in any other sweep
+};
+
 // A file is the index of a value on the axis, and a case that of a condition.
 struct comparison {
     const struct grid *grid;        // borrowed; NULL if the sweep is no such comparison
@@ -14,12 +21,16 @@ struct comparison {
     uint32_t axis, n_files;
     uint32_t base;     // the job as written, or else the first file
     bool has_own_base; // the former
+    // Neither of these two is a file that a rule rules out.
     uint32_t leader;   // that others clearly beat in the fewest cases
     uint32_t best;     // the leader if nothing beats it; otherwise GRID_NONE
+    struct comparison_objection objections[COMPARISON_FILES_MAX]; // by file
 };
 
 // Compares the files of a grid, if it is such a sweep and all of them have runs in all cases.
 struct comparison comparison_of(const struct grid *grid, const struct ranking *rankings);
+// The rule that rules a file out, or NULL. An objection that applies to all files rules out none.
+const struct hazard *comparison_rejecting_rule(const struct comparison *comparison, uint32_t file);
 // The point of a file in a case, as an index in the grid of that case; or GRID_NONE.
 uint32_t comparison_index(const struct comparison *comparison, uint32_t in_case, uint32_t file);
 // That point itself.

@@ -7,6 +7,8 @@
 
 #include "database/grid/review.h"
 #include "hazards/catalogue.h"
+#include "hazards/check.h"
+#include "loader/flink_keys.h"
 #include "tuning/choice/ranking.h"
 #include "util/allocate.h"
 
@@ -119,6 +121,12 @@ static const struct hazard *rule_against_value(const struct grid *grid,
 }
 
 // The runs are too few to show the risks of these changes.
+static const struct hazard *rule_against_step(const struct grid_setting *setting,
+                                              const struct hazard_change *change)
+{
+    return setting->can_stop_logging ? hazard_find("ZERO-PAUSE") : hazard_rejecting(change, NULL);
+}
+
 static const struct hazard *rule_against_change(const struct grid *grid,
                                                 const struct grid_point *point, uint32_t axis)
 {
@@ -129,21 +137,18 @@ static const struct hazard *rule_against_change(const struct grid *grid,
         (fixed != NULL && fixed->values[axis] == point->values[axis])) {
         return NULL;
     }
-    if (setting->can_stop_logging) {
-        return hazard_find("ZERO-PAUSE");
-    }
     if (fixed == NULL) {
-        return NULL;
+        return rule_against_step(setting, &(struct hazard_change){0});
     }
     const struct grid_point *unfixed =
         grid->current != GRID_NONE ? &grid->points[grid->current] : fixed;
 
-    return hazard_rejecting(&(struct hazard_change){.key = grid->axes[axis].key,
-                                                    .before = fixed->settings[axis].number,
-                                                    .after = setting->number,
-                                                    .unfixed = unfixed->settings[axis].number,
-                                                    .is_from_advice = grid->is_advised},
-                            NULL);
+    return rule_against_step(setting,
+                             &(struct hazard_change){.key = grid->axes[axis].key,
+                                                     .before = fixed->settings[axis].number,
+                                                     .after = setting->number,
+                                                     .unfixed = unfixed->settings[axis].number,
+                                                     .is_from_advice = grid->is_advised});
 }
 
 // The estimate decides, so that no seed does. Without the current values, the row that needs the
@@ -185,6 +190,53 @@ const struct hazard *ranking_rejecting_rule(const struct grid *grid, const struc
     for (uint32_t a = 0; rule == NULL && a < grid->n_axes; a++) {
         rule = rule_against_change(grid, point, a);
     }
+    return rule;
+}
+
+static const struct hazard *rule_against_option(const struct grid_review *base,
+                                                const struct grid_review *file, const char *key)
+{
+    const struct scenario_flink_value before =
+        hazard_value(&(struct hazard_check){.context = &base->context}, key);
+    const struct scenario_flink_value after =
+        hazard_value(&(struct hazard_check){.context = &file->context}, key);
+    struct grid_setting setting = {0};
+
+    // The number of a text is 0, and any other number can have several spellings.
+    if (before.number == after.number &&
+        (after.number != 0 || strcmp(before.text, after.text) == 0)) {
+        return NULL;
+    }
+    grid_review_setting(file, key, &setting);
+    if (setting.flagged != NULL) {
+        const struct hazard_finding *own = hazard_report_find(&base->report, setting.flagged);
+
+        if (own == NULL || !hazard_finding_is_open(own) ||
+            (setting.is_error && own->severity != HAZARD_ERROR)) {
+            return setting.flagged;
+        }
+    }
+    return rule_against_step(&setting, &(struct hazard_change){.key = key,
+                                                               .before = before.number,
+                                                               .after = after.number,
+                                                               .unfixed = before.number});
+}
+
+const struct hazard *ranking_rule_against_file(const struct scenario *base,
+                                               const struct scenario *file)
+{
+    const struct hazard *rule = NULL;
+    struct grid_review before;
+    struct grid_review after;
+
+    grid_review_borrow(&before, base);
+    grid_review_borrow(&after, file);
+    for (uint32_t i = 0; rule == NULL && i < scenario_flink_keys_count(); i++) {
+        rule = rule_against_option(&before, &after, scenario_flink_keys_at(i)->option.key);
+        rule = rule != NULL && hazard_is_suppressed(&after.context, rule) ? NULL : rule;
+    }
+    grid_review_release(&before);
+    grid_review_release(&after);
     return rule;
 }
 

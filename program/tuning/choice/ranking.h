@@ -125,6 +125,10 @@ void ranking_flag_current(const struct grid *grid);
 // The rule that rejects a value of the point, or its need for heap; or NULL.
 const struct hazard *ranking_rejecting_rule(const struct grid *grid,
                                             const struct grid_point *point);
+// The rule that rejects a Flink option in which a compared file differs from the base, as if an
+// axis varied that option; or NULL. A comment in the file can accept the rule.
+const struct hazard *ranking_rule_against_file(const struct scenario *base,
+                                               const struct scenario *file);
 // Finds whether the sweep's fixes can be given for a point without the advice's test of the output.
 // Returns a SQLite code.
 int ranking_check_fixes(const struct grid *grid, const struct grid_point *point, bool *are_safe);

@@ -133,6 +133,10 @@ static void adopt_comparison(struct selection *selection)
         t->best = comparison->best != GRID_NONE ? comparison_index(comparison, c, comparison->best)
                                                 : GRID_NONE;
         t->gap = t->best != GRID_NONE ? RANKING_NO_GAP : RANKING_NO_BEST_FILE;
+        for (uint32_t file = 0; file < comparison->n_files; file++) {
+            t->rows[comparison_index(comparison, c, file)].rule =
+                comparison_rejecting_rule(comparison, file);
+        }
         for (uint32_t i = 0; i < t->grid->n_points; i++) {
             t->rows[i].step = i == t->best              ? CHOICE_CHOSEN
                               : t->rows[i].rule != NULL ? CHOICE_REJECTED

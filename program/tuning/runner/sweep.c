@@ -229,6 +229,9 @@ static bool deliver(struct sweep_runner *runner, int64_t sweep_id)
     int code = grid_read_open(&grid, &runner->database, sweep_id);
 
     grid_set_interrupted(&grid, runner->outcome->drained);
+    if (code == SQLITE_OK && grid.n_runs > 0 && runner->options->prepare != NULL) {
+        code = runner->options->prepare(runner->sweep, &grid);
+    }
     code = code == SQLITE_OK && grid.n_runs > 0 ? selection_rank(&selection, &grid) : code;
     if (code == SQLITE_OK && grid.n_runs > 0 && runner->options->finished != NULL) {
         code = runner->options->finished(runner->options->context, &grid, &selection);

@@ -26,6 +26,9 @@ struct sweep_options {
     uint32_t shard, shards;             // 1 of 1: all
     enum database_plan_state retry;     // runs that ended so are run again; NOT_MINE: none
     struct pool_events events;
+    // Stores what the decision needs besides the runs, unless there is no run. Returns a SQLite
+    // code. May be NULL.
+    int (*prepare)(const struct scenario_sweep *sweep, struct grid *grid);
     // Receives the results and their decision before it is stored, unless there is no run. The
     // decision ignores stored advice, which the function may replace. Returns a SQLite code. May be
     // NULL.

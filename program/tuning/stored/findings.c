@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "database/query.h"
+#include "hazards/catalogue.h"
 #include "tuning/stored/advice.h"
 #include "util/allocate.h"
 #include "util/json.h"
@@ -40,6 +41,11 @@ static uint64_t causes_named(const char *names)
     return causes;
 }
 
+static const char *name_of(const struct hazard *rule)
+{
+    return rule != NULL ? rule->name : "";
+}
+
 static void store_files(struct sweep_findings *all, const struct grid *grid, const char *label)
 {
     struct run_findings *findings = &all->of_files;
@@ -61,9 +67,10 @@ static void store_files(struct sweep_findings *all, const struct grid *grid, con
     name_causes(all->allowed_causes, &allowed);
     DATABASE_QUERY(grid->queries,
                    "UPDATE sweep_advice SET content = json_set(content, '$.assumed_storage', ?,"
-                   " '$.allowed', ?) WHERE sweep_key = ? AND condition_label = ?"
-                   " AND kind = 'findings'",
-                   util_text_string(&all->assumed_storage), util_text_string(&allowed), grid->key,
+                   " '$.allowed', ?, '$.damaging_rule', ?, '$.rejecting_rule', ?)"
+                   " WHERE sweep_key = ? AND condition_label = ? AND kind = 'findings'",
+                   util_text_string(&all->assumed_storage), util_text_string(&allowed),
+                   name_of(findings->damaging_rule), name_of(all->rejecting_rule), grid->key,
                    label);
     util_text_release(&accepted);
     util_text_release(&allowed);
@@ -98,7 +105,8 @@ static bool read_files(struct sweep_findings *all, const struct grid *grid, cons
         " json_extract(content, '$.accepted'), json_extract(content, '$.assumed_heap_bytes'),"
         " json_extract(content, '$.assumed_splits'), json_extract(content, '$.leftover_doubt'),"
         " json_extract(content, '$.row_doubts'), json_extract(content, '$.assumed_storage'),"
-        " json_extract(content, '$.allowed')"
+        " json_extract(content, '$.allowed'), json_extract(content, '$.damaging_rule'),"
+        " json_extract(content, '$.rejecting_rule')"
         " FROM sweep_advice WHERE sweep_key = ? AND condition_label = ? AND kind = 'findings'"
         " AND json_valid(content)",
         grid->key, label);
@@ -116,6 +124,8 @@ static bool read_files(struct sweep_findings *all, const struct grid *grid, cons
         sweep_add_stored_lines(&findings->row_doubts, database_column_text(s.statement, 8));
         sweep_add_stored_lines(&all->assumed_storage, database_column_text(s.statement, 9));
         all->allowed_causes = causes_named(database_column_text(s.statement, 10));
+        findings->damaging_rule = hazard_find(database_column_text(s.statement, 11));
+        all->rejecting_rule = hazard_find(database_column_text(s.statement, 12));
     }
     database_statement_release(&s);
     return is_found;

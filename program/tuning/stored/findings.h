@@ -13,6 +13,7 @@ struct sweep_findings { // starts zeroed
     struct util_text assumed_splits; // what the bytes rest on, as a sentence; may be empty
     struct util_text assumed_storage; // of the event log, if nothing names it; may be empty
     uint64_t allowed_causes;          // of failed runs, whose rules a comment suppresses
+    const struct hazard *rejecting_rule; // of a value in a compared file; or NULL
     bool has_expect;                 // that was tested apart, with the scenario's own faults
     struct run_judgement expect;     // of those runs
 };

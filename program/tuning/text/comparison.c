@@ -5,6 +5,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "hazards/catalogue.h"
 #include "tuning/text/text.h"
 #include "util/names.h"
 #include "util/shown.h"
@@ -41,9 +42,13 @@ static void add_name(const struct comparison *c, uint32_t file, const char *own,
     }
     const char *label = grid_value(&c->grid->axes[c->axis], file, value);
     const char *name = util_base_name(path_of(c, file));
+    const char *stem = util_base_name(label);
 
     // The label of a.yaml is "a", which a sentence would turn into an article.
-    util_shown(text, util_starts_with(name, label) && name[strlen(label)] == '.' ? name : label);
+    util_shown(text, label);
+    if (util_starts_with(name, stem) && name[strlen(stem)] == '.') {
+        util_shown(text, name + strlen(stem));
+    }
     util_text_add(text, is_as_written(c, file) ? " (as written)" : "");
 }
 
@@ -235,9 +240,12 @@ static void describe_pair(const struct comparison *c, uint32_t from, uint32_t to
 {
     const bool is_better = comparison_count(c, from, to, CLAIM_BETTER) > 0;
     const bool is_worse = comparison_count(c, from, to, CLAIM_WORSE) > 0;
+    // A rule has decided, so the sentence must not seem to contradict the answer.
+    const bool is_overruled =
+        comparison_rejecting_rule(c, from) != NULL || comparison_rejecting_rule(c, to) != NULL;
 
-    util_text_char(text, ' ');
-    add_name(c, to, "The job as written", text);
+    util_text_add(text, is_overruled ? " In the runs alone, " : " ");
+    add_name(c, to, "the job as written", text);
     util_text_add(text, is_better  ? " is better than "
                         : is_worse ? " is worse than "
                                    : " does not clearly differ from ");
@@ -253,21 +261,80 @@ static void describe_pair(const struct comparison *c, uint32_t from, uint32_t to
     util_text_char(text, '.');
 }
 
+// Only a file that is ruled out can beat the best one.
+static bool is_best_beaten(const struct comparison *c)
+{
+    for (uint32_t file = 0; file < c->n_files; file++) {
+        if (file != c->best && comparison_count(c, c->best, file, CLAIM_BETTER) > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void add_only_occasion(const struct comparison *c, struct util_text *text)
+{
+    if (c->grid->n_conditions == 1) {
+        util_text_char(text, ' ');
+        add_occasion(c, 0, text);
+    }
+}
+
 void comparison_describe_best(const struct comparison *c, struct util_text *text)
 {
     if (c->best == GRID_NONE) {
-        util_text_format(text, "No file is best %s.",
-                         type_of(c, 0) != SCENARIO_FAILURE_COUNT ? "after every type of failure"
-                                                                 : "in every condition");
-    } else if (is_as_written(c, c->best)) {
-        util_text_add(text, "No file is clearly better than the job as written.");
-    } else {
-        add_name(c, c->best, "", text);
-        util_text_add(text, " is best");
-        if (c->grid->n_conditions == 1) {
-            util_text_char(text, ' ');
-            add_occasion(c, 0, text);
+        util_text_add(text, "No file is best");
+        add_only_occasion(c, text);
+        if (c->grid->n_conditions > 1) {
+            util_text_add(text, type_of(c, 0) != SCENARIO_FAILURE_COUNT
+                                    ? " after every type of failure"
+                                    : " in every condition");
         }
+    } else if (is_as_written(c, c->best) && !is_best_beaten(c)) {
+        util_text_add(text, "No file is clearly better than the job as written");
+    } else {
+        add_name(c, c->best, "The job as written", text);
+        util_text_add(text, " is best");
+        add_only_occasion(c, text);
+    }
+    util_text_char(text, '.');
+}
+
+static void describe_rule(const struct comparison *c, uint32_t file, struct util_text *text)
+{
+    const struct hazard *rule = comparison_rejecting_rule(c, file);
+
+    if (rule != NULL) {
+        util_text_add(text, " Avoid ");
+        add_name(c, file, "the job as written", text);
+        util_text_format(text, ": %s (%s).", rule->title, rule->name);
+    }
+}
+
+// A comparison of the base with the leader names the base's failed runs only if those decide it.
+static void describe_failing_base(const struct comparison *c, struct util_text *text)
+{
+    const uint32_t example = find_example(c, c->base, c->leader, CLAIM_BETTER);
+    struct choice_cell worst = {0};
+    uint32_t worst_case = 0;
+
+    if (example != GRID_NONE &&
+        comparison_rate(c, example, c->base, c->leader).deciding == RATING_FAILED) {
+        return;
+    }
+    for (uint32_t k = 0; k < c->grid->n_conditions; k++) {
+        const struct choice_cell cell = ranking_count(comparison_point(c, k, c->base));
+
+        if (cell.failed > worst.failed) {
+            worst = cell;
+            worst_case = k;
+        }
+    }
+    if (worst.failed > 0) {
+        util_text_char(text, ' ');
+        add_name(c, c->base, "The job as written", text);
+        util_text_format(text, " fails %" PRIu32 " of %" PRIu32 " runs ", worst.failed, worst.runs);
+        add_occasion(c, worst_case, text);
         util_text_char(text, '.');
     }
 }
@@ -275,6 +342,10 @@ void comparison_describe_best(const struct comparison *c, struct util_text *text
 // The leader is compared with the base, and every other file with the leader.
 void comparison_describe_reasons(const struct comparison *c, struct util_text *text)
 {
+    for (uint32_t column = 0; column < c->n_files; column++) {
+        describe_rule(c, comparison_file_at(c, column), text);
+    }
+    describe_failing_base(c, text);
     if (c->leader != c->base) {
         describe_pair(c, c->base, c->leader, text);
     }

@@ -28,8 +28,9 @@ static void describe_fixes(const struct selection *selection, struct util_text *
 }
 
 // No rule rejects the value that the job already has, so no row is marked for it.
-static void add_zero_pause(const struct ranking *t, struct document *document)
+static void add_zero_pause(const struct selection *selection, struct document *document)
 {
+    const struct ranking *t = &selection->rankings[selection->shown];
     const struct hazard *rule = hazard_find("ZERO-PAUSE");
     struct util_text text = {0};
     struct grid_review review;
@@ -38,7 +39,12 @@ static void add_zero_pause(const struct ranking *t, struct document *document)
                    grid_review_init(&review, t->grid, &t->grid->points[t->center]));
     if (review.restored && t->rows[t->center].rule == NULL &&
         hazard_report_find(&review.report, rule) != NULL) {
-        util_text_format(&text, "With the current values, %s (%s).", rule->title, rule->name);
+        const bool is_other_file =
+            selection->comparison.grid != NULL && t->center != t->grid->current;
+
+        util_text_format(&text, "With %s, %s (%s).",
+                         is_other_file ? "the best file" : "the current values", rule->title,
+                         rule->name);
     }
     grid_review_release(&review);
     document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Risk", &text);
@@ -72,7 +78,7 @@ void selection_add_fixes(const struct selection *selection, struct document *doc
     document_add(document, DOCUMENT_NOTE, DOCUMENT_ALWAYS, "Profile", &text);
     // The advice has such notes of its own.
     if (grid->is_sweep && selection->advice.screen.n_blocks == 0) {
-        add_zero_pause(&selection->rankings[selection->shown], document);
+        add_zero_pause(selection, document);
         add_assumed(selection, &selection->rankings[selection->shown], document);
     }
 }

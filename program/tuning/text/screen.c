@@ -240,7 +240,7 @@ static void add_compared_answer(const struct selection *selection, struct docume
     document_add(document, DOCUMENT_ANSWER, DOCUMENT_ALWAYS, NULL, &text);
     if (has_best && !selection_has_advice(selection) &&
         run_judgement_verdict(result) == UTIL_FAIL) {
-        util_text_format(&text, "Even the best one does not pass: %s.",
+        util_text_format(&text, "The best one does not pass: %s.",
                          run_judgement_first(result, RUN_REASON));
         document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &text);
     }

@@ -11,6 +11,10 @@ from small_jobs import FIXED, JOB, PAUSE, SINK_JOB, UNFIXED, Case, unwrapped
 TYPES = {'crash', 'shutdown', 'node-loss', 'drain', 'taskmanager-loss', 'taskmanager-node-loss',
          'pause'}
 FAULTS = 'faults: [{at: 30%, kill: jobmanager}, {at: 60%, kill: taskmanager}]\n'
+RECOVERY_OFF = FIXED.replace('enabled: true', 'enabled: false')
+OVERWRITING_JOB = JOB.replace('job:\n', 'job:\n  overwrite: true\n  publish: 1 s\n').replace(
+    '[{from: read}]', '[{from: read}], sink: sql-filesystem')
+ALLOW_ZERO_PAUSE = '# recoup: allow ZERO-PAUSE until 2999-01-01, the sources are small\n'
 COMPARE = ('job.yaml', '--vary=config-file=a.yaml,b.yaml', '--failure=all', '--runs=12')
 
 
@@ -40,6 +44,9 @@ class Comparison(Case):
                 self.assertEqual((row['failed'], row['wrong_output']),
                                  (12 - summary['states'].get('FINISHED', 0),
                                   summary['wrong_output']))
+                self.assertEqual(row['finished_wrong_output'],
+                                 summary['outcomes'].get('wrong-output', 0))
+                self.assertEqual(row['is_as_written'], file == 'as-written')
                 for column, metric, unit_ns in (('lost_slot_hours', 'lost_work_ns', 3.6e12),
                                                 ('delay_min', 'effective_delay_ns', 6e10)):
                     self.assertAlmostEqual(row[column] * unit_ns,
@@ -86,7 +93,60 @@ class Comparison(Case):
     def test_a_listed_file_can_be_the_own_one(self) -> None:
         screen = self.sweep('job.yaml', '--vary=config-file=a.yaml,flink.yaml', '--runs=12')
         self.assertRegex(screen, r'flink.yaml \(as written\) +a.yaml\n')
-        self.assertEqual(len(self.rows()), 2)
+        self.assertEqual({file: each['is_as_written'] for (file, _), each in self.rows().items()},
+                         {'a.yaml': 0, 'flink.yaml': 1})
+
+    def test_a_file_that_damages_the_output_is_never_best(self) -> None:
+        self.user.write('on.yaml', f'{FIXED}{PAUSE}: 1 s\n')
+        self.user.write('off.yaml', RECOVERY_OFF)
+        for own, other, loser, status in (('on', 'off', 'the job as written', 'change'),
+                                          ('off', 'on', 'on.yaml', 'keep')):
+            self.user.write('job.yaml', OVERWRITING_JOB.replace('flink.yaml', f'{own}.yaml'))
+            screen = self.sweep('job.yaml', f'--vary=config-file={other}.yaml', '--runs=12')
+            self.assertRegex(unwrapped(screen), rf'Avoid {loser}: [^.]*\(OVERWRITE\)')
+            result = self.result()
+            self.assertEqual((result['status'], result['result']['verdict']), (status, 'pass'))
+
+    def test_a_value_that_a_rule_rejects_rules_its_file_out(self) -> None:
+        zero = f'{FIXED}{PAUSE}: 0 s\n'
+        self.user.write('flink.yaml', f'{FIXED}{PAUSE}: 1 h\n')
+        for comment, verdict in ('', 'flagged'), (ALLOW_ZERO_PAUSE, 'recommended'):
+            self.user.write('a.yaml', zero + comment)
+            screen = unwrapped(self.sweep('job.yaml', '--vary=config-file=a.yaml', '--runs=12'))
+            self.assertEqual(self.rows()['a.yaml', 'crash']['verdict'], verdict)
+            self.assertEqual('Avoid a.yaml' in screen, verdict == 'flagged')
+            self.assertNotIn('current values', screen)
+
+    def test_a_failing_job_is_not_best_because_its_rival_is_ruled_out(self) -> None:
+        self.user.write('a.yaml', f'{FIXED}{PAUSE}: 0 s\n')
+        screen = self.sweep('job.yaml', '--vary=config-file=a.yaml', '--failure=taskmanager-loss',
+                            '--runs=12')
+        self.assertIsNone(self.result()['best'])
+        self.assertTrue(screen.startswith('No file is best after a TaskManager loss.'), screen)
+        self.assertIn('The job as written fails 12 of 12 runs', unwrapped(screen))
+
+    def test_a_change_that_the_runs_ignore_does_not_pass(self) -> None:
+        slots = 'taskmanager.numberOfTaskSlots: 8\n'
+        self.user.write('b.yaml', UNFIXED + slots)
+        said = self.user.run('sweep', *COMPARE, codes=(2,)).stderr
+        self.assertIn("'b.yaml' differs from the job as written only in what the runs ignore", said)
+        self.user.write('a.yaml', f'{FIXED}{PAUSE}: 1 s\n{slots}')
+        self.sweep('job.yaml', '--vary=config-file=a.yaml', *COMPARE[2:])
+        self.assertEqual(self.result()['result']['verdict'], 'cannot-tell')
+
+    def test_a_further_axis_keeps_the_own_file(self) -> None:
+        for listed, own in ('a.yaml', 'as-written'), ('a.yaml,flink.yaml', 'flink.yaml'):
+            self.sweep('job.yaml', f'--vary=config-file={listed}', '--vary=flush-interval=100ms',
+                       '--runs=2')
+            self.assertEqual({file for file, _ in self.rows()}, {'a.yaml', own})
+
+    def test_files_of_the_same_name_keep_their_extension(self) -> None:
+        for folder, name in ('x', 'a.yaml'), ('y', 'b.yaml'):
+            (self.user.folder / folder).mkdir()
+            (self.user.folder / name).rename(self.user.folder / folder / 'config.yaml')
+        screen = self.sweep('job.yaml', '--vary=config-file=x/config.yaml,y/config.yaml',
+                            '--runs=2')
+        self.assertRegex(screen, r'As written +x/config.yaml +y/config.yaml\n')
 
     def test_shards_and_the_printed_file_give_the_same_content(self) -> None:
         screen = self.sweep(*COMPARE)

@@ -347,7 +347,8 @@ class SweepFile(unittest.TestCase):
                              self.scenarios(database='one.db'))
         self.assertEqual(self.labels('is_current'), ['min-pause=20s, config-file=config',
                                                      'min-pause=40s, config-file=new/config',
-                                                     'min-pause=20s, config-file=config+more'])
+                                                     'min-pause=20s, config-file=config+more',
+                                                     'min-pause=3min, config-file=as-written'])
         origin = json.loads(self.column('SELECT definition FROM sweep', 'one.db')[0])['origin']
         self.recoup('run', origin['scenario'], '--db', 'origin.db',
                     *(word for item in origin['set'] for word in ('--set', item)), codes=(0, 1, 4))
