@@ -17,6 +17,7 @@
 #include "loader/units.h"
 #include "loader/vocabulary.h"
 #include "tuning/default_sweep.h"
+#include "tuning/shared_fixes.h"
 #include "util/allocate.h"
 #include "util/json.h"
 #include "util/names.h"
@@ -26,6 +27,18 @@ static int print_messages(const struct scenario_sweep *sweep, int status)
     int code = cli_complain_sweep(sweep, status);
     cli_complain_sweep_messages(sweep->warnings, sweep->n_warnings, "warning");
     return code;
+}
+
+static int check_shared_fixes(const struct advise_job *job, const struct scenario_sweep *sweep)
+{
+    struct util_text problem = {0};
+    const bool can_share = tuning_can_share_fixes(job, sweep, &problem);
+
+    if (!can_share) {
+        cli_complain("%s", util_text_string(&problem));
+    }
+    util_text_release(&problem);
+    return can_share ? CLI_DONE : CLI_USAGE;
 }
 
 static int add_advised_fixes(struct cli_sweeper *sweeper, struct scenario_sweep_source source)
@@ -40,6 +53,7 @@ static int add_advised_fixes(struct cli_sweeper *sweeper, struct scenario_sweep_
     }
     int code = cli_advisor_check(sweeper->advisor, proposal->job);
 
+    code = code == CLI_DONE ? check_shared_fixes(proposal->job, sweep) : code;
     if (code == CLI_DONE) {
         tuning_draft_plan(proposal, sweep, &plan);
         source.plan = &plan;
@@ -307,6 +321,10 @@ static int load_job(struct cli_sweeper *sweeper, bool is_printed)
     int code = open_job(sweeper, is_printed);
 
     code = code == CLI_DONE && sweeper->vary.n_sets > 0 ? read_axes(job, &varied) : code;
+    // Varied files get no fixes.
+    if (code == CLI_DONE && !advise_job_varies(job, SCENARIO_SWEEP_CONFIG_AXIS)) {
+        code = check_shared_fixes(job, &varied);
+    }
     if (code == CLI_DONE) {
         proposal_make(sweeper->proposal, &varied);
         code = cli_advisor_check(sweeper->advisor, job);

@@ -162,6 +162,32 @@ class Comparison(Case):
                          screen.partition('\nFor ')[0])
 
 
+class SharedFixes(Case):
+    def test_an_axis_that_needs_other_fixes_is_rejected_with_commands(self) -> None:
+        appending = OVERWRITING_JOB.replace('overwrite: true', 'overwrite: false')
+        self.user.write('flink.yaml', RECOVERY_OFF)
+        for job, axis in ((JOB, 'high-availability.type=kubernetes'),
+                          (JOB.replace('config-file: flink.yaml\n', ''), 'ha.type=zookeeper'),
+                          (appending, 'job.overwrite=true'),
+                          (OVERWRITING_JOB, 'job.overwrite=false')):
+            with self.subTest(axis=axis):
+                self.user.write('job.yaml', job)
+                said = self.user.run('sweep', 'job.yaml', '--vary', axis, codes=(2,)).stderr
+                command = re.findall(r'(?m)^  recoup (.*)', said)[0]
+                self.assertIn(axis, command)
+                self.user.run(*shlex.split(command), '--dry-run')
+
+    def test_a_sweep_file_is_rejected_only_with_advised_fixes(self) -> None:
+        self.sweep_file({'high-availability.type': 'zookeeper, kubernetes'}, runs=2)
+        said = self.user.run('sweep', 'study.yaml', '--fixes=advised', codes=(2,)).stderr
+        self.assertIn('needs its own fixes', said)
+
+    def test_other_axes_share_the_fixes(self) -> None:
+        for axis in ('preset=kubernetes-standby,yarn-zookeeper', 'profile=flink-2.1', 'storage=s3',
+                     'cluster.workers=4', 'heartbeat.timeout=20s'):
+            self.user.run('sweep', 'job.yaml', '--vary', axis, '--dry-run')
+
+
 class AllFailures(Case):
     def failures(self) -> set[str]:
         return {each['condition_label'].removeprefix('failure=')
