@@ -8,6 +8,8 @@
 #include "fixes/cells/sequence.h"
 #include "hazards/keys.h"
 
+#define CHEAP_PARALLELISM 100u // of the largest stage
+
 // Whether a change is below a share of the baseline by twice its margin of 95%.
 static bool stays_below(const struct stats_difference *change, double share)
 {
@@ -65,7 +67,7 @@ static struct delay_test test_restart_delay(struct proposal *proposal, unsigned 
 }
 
 // Many jobs gain about as much as a clear change needs, and the seed should not decide for them.
-// Within a narrow interval, neither answer is much better, so it is not worth more runs.
+// Within a narrow interval, neither answer is much better, so only cheap runs are worth making.
 static bool is_close_call(struct advise_job *job, const struct delay_test *gain)
 {
     const enum scenario_failure_type lost = SCENARIO_FAILURE_WORKER_LOST;
@@ -75,7 +77,8 @@ static bool is_close_call(struct advise_job *job, const struct delay_test *gain)
     const double limit_ns = -STATS_CLEAR_SHARE * fabs(change.baseline_mean);
 
     return change.any && change.interval.low < limit_ns && change.interval.high > limit_ns &&
-           change.interval.high - change.interval.low > -limit_ns;
+           (change.interval.high - change.interval.low > -limit_ns ||
+            job->context.job.max_parallelism <= CHEAP_PARALLELISM);
 }
 
 // The delay gains only if subtasks are long, and every other restart pays for it.

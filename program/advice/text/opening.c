@@ -417,6 +417,12 @@ static bool fails_undisturbed(const struct advice *advice, enum advice_row_id id
     return advice_share(advice, id, NONE, ADVICE_FAILED) > ADVICE_MOST_RUNS;
 }
 
+static const char *name_undisturbed(const struct advice *advice)
+{
+    return scenario_count_kept_faults(&advice->job.scenario) > 0 ? "with its own faults alone"
+                                                                 : "without any failure";
+}
+
 // Nothing else matters if the job cannot even finish undisturbed.
 static void describe_unfinished(const struct advice *advice, const char *subject,
                                 struct util_text *text)
@@ -432,10 +438,7 @@ static void describe_unfinished(const struct advice *advice, const char *subject
     util_shown(text, subject);
     util_text_format(text, " fails in %s of its runs %s%s",
                      advice_percent(advice_share(advice, advice->chosen, NONE, ADVICE_FAILED)).text,
-                     scenario_count_kept_faults(&advice->job.scenario) > 0
-                         ? "with its own faults alone"
-                         : "without any failure",
-                     has_remedy ? "" : ", whatever the options");
+                     name_undisturbed(advice), has_remedy ? "" : ", whatever the options");
     // The cause that no option removes is the one that remains with all fixes.
     describe_cause(has_remedy || advice->fixed_outcomes.bad == 0
                        ? &advice->effects[NONE].recommended.outcomes
@@ -444,10 +447,14 @@ static void describe_unfinished(const struct advice *advice, const char *subject
     util_text_add(text, ". ");
 }
 
+// Faults that every run keeps can also cause wrong output, and options can help against those.
 static bool is_ruined(const struct advice *advice)
 {
-    return scenario_count_kept_faults(&advice->job.scenario) == 0 &&
-           advice_share(advice, advice->chosen, NONE, ADVICE_SILENT) > ADVICE_MOST_RUNS;
+    const struct choice_cell *usual = &advice->rows[advice->chosen].counts[NONE];
+
+    return scenario_count_kept_faults(&advice->job.scenario) == 0
+               ? advice_share(advice, advice->chosen, NONE, ADVICE_SILENT) > ADVICE_MOST_RUNS
+               : has_blocker(advice) && usual->silent > 0 && usual->bad == usual->runs;
 }
 
 // Nor does anything else matter if the output is wrong without a failure.
@@ -455,9 +462,9 @@ static void describe_ruined(const struct advice *advice, const char *subject,
                             struct util_text *text)
 {
     util_shown(text, subject);
-    util_text_format(
-        text, " finishes with wrong output in %s of its runs without any failure",
-        advice_percent(advice_share(advice, advice->chosen, NONE, ADVICE_SILENT)).text);
+    util_text_format(text, " finishes with wrong output in %s of its runs %s",
+                     advice_percent(advice_share(advice, advice->chosen, NONE, ADVICE_SILENT)).text,
+                     name_undisturbed(advice));
     describe_cause(&advice->effects[NONE].recommended.outcomes, true, text);
     util_text_add(text, has_blocker(advice) ? ". Correct that first, as described below."
                                             : ". Correct that first.");

@@ -186,6 +186,10 @@ class Openings(Decisions):
         self.assertRegex(opening(self.text('short.yaml', '--no-tune')),
                          r'^short finishes with wrong output in 100% of its runs without any '
                          r'failure: .*\(KAFKA-EMPTY\)\. Correct that first')
+        self.append('short.yaml',
+                    'faults: [{every: {exponential: {mean: 20 min}}, kill: taskmanager}]\n')
+        self.assertRegex(opening(self.text('short.yaml', '--no-tune')),
+                         r'^short finishes with wrong output in \d\d% of its runs with its own')
 
     def test_failed_drains_are_named_as_the_price_of_fewer_duplicates(self):
         self.write_job(COMMIT % (8, '2 s', 'filesystem'))
