@@ -82,7 +82,8 @@ class Advice(Case):
                         'sweep --runs=4 --vary=min-pause=1s', 'advise --drill --config=fixed.yaml'):
             screen = self.user.run(*command.split(), 'a.yaml', codes=(0, 1)).stdout
             self.assertIn('rows (OVERWRITE)', unwrapped(screen), command)
-        self.assertIn('--fixes none', unwrapped(self.user.run('recommend', 'a.db').stdout))
+        self.assertIn('the fixes disable job recovery',
+                      unwrapped(self.user.run('recommend', 'a.db').stdout))
 
     def test_a_lucky_run_warns_of_an_input_format(self):
         hudi = ('write.yaml', '--set=job.stages.read.source={connector: hudi}')
