@@ -150,7 +150,7 @@ static bool resize_workers(struct advice *advice, enum scenario_failure_type typ
                    "slots, and the rate of losses per node, are assumed to stay the same."};
     (void)snprintf(remedy.title, sizeof(remedy.title), "%" PRIu32 " slot%s each", slots,
                    slots == 1 ? "" : "s");
-    (void)snprintf(remedy.note, sizeof(remedy.note), "%s as many nodes",
+    (void)snprintf(remedy.note, sizeof(remedy.note), "%s the nodes",
                    rate_factor < 1 ? "half" : "twice");
     (void)add(advice, &remedy, variant, rate_factor);
     return true;

@@ -213,8 +213,8 @@ void advice_offer_fewer_duplicates(const struct advice *advice, struct document 
                                                              false, KEPT_LOSSES_REASON, comment)) {
         return;
     }
-    util_text_add(&lead, "Most of those duplicates come from job recovery. The same fixes without "
-                         "it give these results:");
+    util_text_add(&lead,
+                  "Most of those duplicates come from job recovery. Suppose that you omit it.");
     describe_offer(advice, ADVICE_NO_RECOVERY, &lead);
     util_text_add(&lead, " To accept only that, add this line to ");
     util_shown(&lead, hazard_allowance_path(context));

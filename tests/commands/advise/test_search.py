@@ -237,9 +237,10 @@ class RareOutput(Decisions):
 
     def test_a_decision_offers_the_fixes_without_job_recovery(self):
         self.write_job(COMMIT % (8, '1 s', 'filesystem'), False, 'flink-2.1')
-        offer = self.text('short.yaml', '--no-tune').partition('before you run the command:\n')[2]
+        offer, = re.findall('# recoup: allow RECOVERY-OFF .*\n',
+                            self.text('short.yaml', '--no-tune'))
         promised = figures(self.advise('short.yaml', '--no-tune'), 'row', 'no-recovery')
-        self.append('short-config.yaml', offer.splitlines()[0] + '\n')
+        self.append('short-config.yaml', offer)
         accepted = advised(self.advise('short.yaml', '--no-tune', *ACCEPT))
         self.assertEqual(accepted, promised)
         self.assertLess(max(max(counts) for counts in accepted.values()), 5)

@@ -149,12 +149,14 @@ class Division(Measured):
                          [('flink-1.20',)])
 
     def test_the_verdict_covers_the_swept_failure_and_check_the_others(self):
-        """The job fails only when it loses a TaskManager."""
+        """The job fails only when it loses a TaskManager, and its comment accepts that."""
         self.user.write('flink.yaml', re.sub(r'restart-strategy.*\n', '', FIXED) +
                         '# recoup: allow NO-RESTART until 2999-01-01, accepted\n')
         words = *VARY, '--runs=10'
-        self.user.run('sweep', *words)
-        self.user.run('sweep', *words, '--failure=taskmanager-loss', '--db=lost.db', codes=(1,))
+        risk = "because of a rule that the job's comments allow"
+        self.assertNotIn(risk, unwrapped(self.user.run('sweep', *words).stdout))
+        done = self.user.run('sweep', *words, '--failure=taskmanager-loss', '--db=lost.db')
+        self.assertIn(risk, unwrapped(done.stdout))
         self.user.run('advise', *words, '--failure=taskmanager-loss', '--db=lost.db')
 
     def test_a_written_expect_is_tested_with_the_faults_that_it_is_for(self):
@@ -189,6 +191,7 @@ class Division(Measured):
         self.user.sql('used.db', "UPDATE point SET point_key = 'pasted ' || point_key")
         self.user.sql('used.db', "UPDATE plan SET run_key = 'pasted ' || run_key")
         self.user.write('flink.yaml', before)
+        self.user.run('sweep', *words[1:], '--db=used.db')
         self.user.run(*words, '--db=used.db')
         self.assertEqual(self.user.sql('used.db', sql + " WHERE sweep = 'job'"),
                          self.user.sql('fresh.db', sql))
