@@ -69,7 +69,7 @@ class Interrupted(unittest.TestCase):
     def interrupt(self, *arguments, number=signal.SIGINT):
         """Returns the exit code and what went to standard output."""
         process, master = self.start(*arguments)
-        self.hear(master, rb'\r[1-9][0-9]* of [0-9]+ runs')
+        self.hear(master, rb'\r[1-9][0-9]* of (about )?[0-9]+ runs')
         process.send_signal(number)
         self.hear(master, None)
         code = process.wait()
@@ -154,7 +154,7 @@ class Interrupted(unittest.TestCase):
 
     def test_a_second_signal_does_not_wait(self):
         process, master = self.start('run', 'heavy.yaml', '--runs', str(RUNS), '-j', '1')
-        self.hear(master, rb'\r[1-9][0-9]* of [0-9]+ runs')
+        self.hear(master, rb'\r[1-9][0-9]* of (about )?[0-9]+ runs')
         self.stop_worker(process)
         # Several lines later its hands are full again, and what is in them never ends.
         self.said = b''

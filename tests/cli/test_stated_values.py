@@ -61,8 +61,8 @@ class ImpliedDefaults(Case):
 class Messages(Case):
     def test_a_message_names_the_source_of_a_value(self):
         none = 'high-availability.type=NONE'
-        self.recoup('sweep', 'job.yaml', '--vary', none, '--runs', 2)
-        self.assertIn('warning: high-availability.type is NONE', self.errors)
+        self.recoup('sweep', 'job.yaml', '--vary', none, '--runs', 2, codes=(2,))
+        self.assertIn(f'recoup sweep job.yaml --set {none}', self.errors)
         self.recoup('sweep', 'job.yaml', '--vary', 'heartbeat.timeout=x', codes=(2,))
         self.assertIn("--vary:1:19: 'x'", self.errors)
         self.recoup('run', 'job.yaml', '--set', none, codes=(1,))
