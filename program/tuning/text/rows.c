@@ -79,11 +79,6 @@ void ranking_describe_reason(const struct grid_point *point, struct ranking_row 
     }
 }
 
-bool ranking_has_best(const struct ranking *t)
-{
-    return t->best != GRID_NONE && t->gap != RANKING_ONE_MOMENT;
-}
-
 bool ranking_says_avoid(const struct ranking *t, const struct grid_point *point,
                         struct ranking_row row)
 {

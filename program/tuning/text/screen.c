@@ -166,7 +166,7 @@ static void add_bad_runs(const struct selection *selection, struct document *doc
         return;
     }
     util_text_add(&text,
-                  ranking_has_best(t) ? "In the best configuration" : "In one configuration");
+                  t->best != GRID_NONE ? "In the best configuration" : "In one configuration");
     if (selection->n_with_runs > 1) {
         util_text_add(&text, " for ");
         util_shown(&text, selection->grid->conditions[worst].label);

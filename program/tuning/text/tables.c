@@ -170,7 +170,7 @@ static struct ranking_row row_in_section(const struct table *table, uint32_t ind
 // What the choice says of a row, or NULL.
 static const char *find_verdict(const struct table *table, uint32_t index)
 {
-    if (table->t != NULL && index == table->t->best && ranking_has_best(table->t)) {
+    if (table->t != NULL && index == table->t->best) {
         return "best";
     }
     if (table->t != NULL &&

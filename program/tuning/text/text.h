@@ -143,8 +143,6 @@ void ranking_describe_reason(const struct grid_point *point, struct ranking_row 
 // Whether a rule, failed runs or wrong output rule a row out. Other rows have only lost on cost.
 bool ranking_says_avoid(const struct ranking *ranking, const struct grid_point *point,
                         struct ranking_row row);
-// Whether a row may be called best. With failures at one moment, the chosen one can be the worst.
-bool ranking_has_best(const struct ranking *ranking);
 // Appends the varied settings in which a point differs from `from`, which may be NULL, as in
 // "min-pause to 10 s and flush-interval to 1 s". `relation` is " to " there.
 void ranking_describe_values(const struct grid *grid, const struct grid_point *point,
