@@ -322,6 +322,7 @@ static void describe_statements(const struct scenario *scenario, struct hazard_j
 {
     const struct model_config *config = &scenario->config;
     add_if(job, JOB_SCRIPT_SINK, scenario->has_script_sink);
+    add_if(job, JOB_OVERWRITE, scenario->hides_overwrite);
     add_if(job, JOB_STATED_OVERWRITE, config->overwrites && !scenario->has_script_overwrite);
     for (uint32_t i = 0; i < config->n_stages; i++) {
         const struct model_stage *stage = &config->stages[i];

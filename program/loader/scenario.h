@@ -145,6 +145,7 @@ struct scenario {
     uint32_t n_not_modelled;
     const char *unsimulated_damage; // why runs may not show wrong output, as a clause; or NULL
     bool has_unknown_sink;          // one such reason: a retry may write its rows twice
+    bool hides_overwrite;           // another: no stage publishes a table that a script overwrites
     const char *history_doubt;      // why its history may miss failures, as a clause; or NULL
     const struct scenario_message *warnings;
     uint32_t n_warnings;

@@ -26,6 +26,31 @@ static void add_damage(struct scenario_loader *loader, const char *damage, const
     }
 }
 
+static bool script_has_sink(const struct config *file, const char *name)
+{
+    for (const struct config_sink *at = file->script.sinks; at != NULL; at = at->next) {
+        if (at->connector != NULL && strcmp(config_sink_connector(file, at)->name, name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Whether a stage has this sink of the script, which may be NULL. A stage with a sink that the
+// script does not show states what the script's other tables are.
+static bool is_sink_of_a_stage(const struct model_config *config, const struct config *file,
+                               const struct scenario_connector *sink)
+{
+    for (uint32_t i = 0; i < config->n_stages; i++) {
+        const char *name = config->stages[i].sink_connector;
+        if (name != NULL &&
+            ((sink != NULL && strcmp(name, sink->name) == 0) || !script_has_sink(file, name))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 // --- refusals ------------------------------------------------------------------------------------
 
 static void check_templates(struct scenario_loader *loader)
@@ -56,6 +81,18 @@ static void check_templates(struct scenario_loader *loader)
     }
 }
 
+// Whether a script overwrites a table that may be published, and no stage says that it is not.
+static bool has_published_overwrite(struct scenario_loader *loader)
+{
+    const struct model_config *config = &loader->draft.config;
+    if (!config->overwrites || scenario_config_file(loader) == NULL) {
+        return false;
+    }
+    const struct config *file = scenario_config_so_far(loader);
+    const struct config_sink *table = config_find_overwrite(&file->script);
+    return table != NULL && (table->connector != NULL || !is_sink_of_a_stage(config, file, NULL));
+}
+
 static void check_overwrite(struct scenario_loader *loader)
 {
     const struct model_config *config = &loader->draft.config;
@@ -67,10 +104,17 @@ static void check_overwrite(struct scenario_loader *loader)
         publishes = publishes || config->stages[i].is_published;
         has_lake |= sink != NULL && scenario_connector_commits_once(scenario_connectors_find(sink));
     }
-    if (!publishes && has_lake && !loader->has_script_overwrite) {
+    if (!publishes && has_published_overwrite(loader)) {
+        loader->scenario->hides_overwrite = true;
+        if (recovers(config)) {
+            add_damage(loader,
+                       "no stage writes the table that the script overwrites, so the runs do not "
+                       "show its missing rows (OVERWRITE)",
+                       NULL);
+        }
+    } else if (!publishes && has_lake && !loader->has_script_overwrite) {
         return; // job.overwrite describes that table
-    }
-    if (config->overwrites && !publishes) {
+    } else if (config->overwrites && !publishes) {
         add_damage(loader,
                    "the job overwrites, but no stage writes a filesystem or Hive table, so "
                    "OVERWRITE is not checked",
@@ -172,31 +216,6 @@ static void check_stages(struct scenario_loader *loader)
             check_sink(loader, scenario_connectors_find(stage->sink_connector));
         }
     }
-}
-
-static bool script_has_sink(const struct config *file, const char *name)
-{
-    for (const struct config_sink *at = file->script.sinks; at != NULL; at = at->next) {
-        if (at->connector != NULL && strcmp(config_sink_connector(file, at)->name, name) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-// Whether a stage has this sink of the script, which may be NULL. A stage with a sink that the
-// script does not show states what the script's other tables are.
-static bool is_sink_of_a_stage(const struct model_config *config, const struct config *file,
-                               const struct scenario_connector *sink)
-{
-    for (uint32_t i = 0; i < config->n_stages; i++) {
-        const char *name = config->stages[i].sink_connector;
-        if (name != NULL &&
-            ((sink != NULL && strcmp(name, sink->name) == 0) || !script_has_sink(file, name))) {
-            return true;
-        }
-    }
-    return false;
 }
 
 static void check_script_sink(struct scenario_loader *loader, const struct config *file,

@@ -97,10 +97,11 @@ class Sinks(Features):
         self.assertIn('OVERWRITE', self.user.lint('fixed.yaml', 'a.sql'))
 
     def test_an_overwrite_without_such_a_sink_is_not_ignored_silently(self):
-        for job, warns in (('forward.yaml', True), ('publish.yaml', False)):
-            done = self.user.run('run', job, '--config=fixed.yaml', '--overlay=overwrite.sql',
-                                 codes=(0, 1))
-            self.assertEqual('OVERWRITE is not checked' in done.stderr, warns)
+        for way, warning in (('--overlay=overwrite.sql', 'its missing rows (OVERWRITE)'),
+                             ('--set=job.overwrite=true', 'OVERWRITE is not checked')):
+            for job, warns in (('forward.yaml', True), ('publish.yaml', False)):
+                done = self.user.run('run', job, '--config=fixed.yaml', way, codes=(0, 1))
+                self.assertEqual(warning in done.stderr, warns)
 
     def test_a_shorter_snapshot_pause_loses_more(self):
         missing = [self.simulate('publish', 'job.overwrite=true',

@@ -62,11 +62,13 @@ static bool overwrite_applies(struct hazard_check *check)
         check->finding->line = sink->place.line;
         if (sink->connector == NULL && !hazard_job_has(job, JOB_STATED_OVERWRITE)) {
             check->finding->severity = HAZARD_WARNING;
-            hazard_doubt_rows(check,
-                              "a recovery loses rows if the overwritten table is one of files or "
-                              "Hive, and the script does not show its connector",
-                              job->is_known ? "give its stage a 'sink'"
-                                            : "pass the script that creates its catalog");
+            hazard_doubt_rows(
+                check,
+                "a recovery loses rows if the overwritten table is one of files or "
+                "Hive, and the script does not show its connector",
+                job->is_known
+                    ? "give its stage a 'sink', or pass the script that creates its catalog"
+                    : "pass the script that creates its catalog");
         }
     }
     if (!hazard_job_has(job, JOB_OVERWRITE) && hazard_job_has(job, JOB_UNKNOWN_WRITE_MODE) &&
