@@ -61,5 +61,41 @@ class Overwrites(ScriptCase):
         self.assert_verdict(draft, 0)
 
 
+class Duplicates(ScriptCase):
+    def without(self, script, n_stages):
+        draft = job(script)
+        del draft.scenario["job"]["stages"][n_stages:]
+        return draft
+
+    def assert_doubt(self, draft, remedy):
+        self.assert_verdict(draft, 4, remedy)
+        self.assertEqual(self.code(draft, "--why=first", "--runs=10", name="bless"), 4)
+        self.assertIn("SINK-TWICE", self.screen(draft, "--no-tune", "--runs=10", name="advise"))
+        self.assert_verdict(draft, 0, comment=comment("SINK-TWICE"))
+
+    def test_an_iceberg_append_needs_its_committer(self):
+        self.assert_doubt(self.without(catalog("iceberg") + INTO, 2), "parallelism 1")
+        self.assert_verdict(job(catalog("iceberg") + INTO), 0)
+
+    def test_a_stage_can_say_that_iceberg_upserts(self):
+        draft = job(catalog("iceberg") + INTO)
+        draft.commit["sink"] = "iceberg-upsert"
+        self.assertNotIn("SINK-TWICE", self.screen(draft, name="lint"))
+
+    def test_writers_that_read_the_source_need_a_publication(self):
+        for script in table("filesystem") + INTO, catalog("hive") + INTO:
+            draft = self.without(script, 1)
+            draft.scan["source"] = {"connector": "filesystem"}
+            self.assert_doubt(draft, "job.publish")
+            draft.scenario["job"]["publish"] = "1 s"
+            self.assert_verdict(draft, 0)
+
+    def test_no_run_shows_the_duplicates_of_sink_parallelism(self):
+        draft = self.without(table("filesystem", ", 'sink.parallelism' = '4'") + INTO, 2)
+        draft.scenario["job"]["publish"] = "20 s"
+        self.assert_doubt(draft, "remove sink.parallelism")
+        self.assert_verdict(self.without(table("filesystem") + INTO, 2), 0)
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -11,6 +11,13 @@ static bool is_left_to_runs(const struct hazard_context *context, const struct h
     return hazard == hazard_of_root(MODEL_ROOT_SINK_TWICE) && hazard_can_duplicate(&context->job);
 }
 
+// Even as an error, this rule fails no run by itself, so its doubt must count.
+static bool is_undecided_sink(const struct hazard_finding *finding)
+{
+    return finding->hazard == hazard_of_root(MODEL_ROOT_SINK_TWICE) &&
+           finding->row_doubt[0] != '\0';
+}
+
 static void add_damage(const struct hazard_finding *finding, struct run_findings *findings)
 {
     const struct hazard *hazard = finding->hazard;
@@ -38,7 +45,8 @@ static void find_damage(const struct hazard_context *context, struct run_finding
             scenario_allows_wrong_output(context->scenario)) {
             continue;
         }
-        if (hazard_finding_is_in_doubt(&finding)) {
+        if (hazard_finding_is_in_doubt(&finding) ||
+            (is_undecided_sink(&finding) && hazard_finding_is_open(&finding))) {
             util_text_format(&findings->row_doubts, "%s (%s)\n", finding.row_doubt, hazard->name);
         } else if (!hazard_finding_is_open(&finding) || finding.damage == HAZARD_DAMAGE_NONE) {
             continue;

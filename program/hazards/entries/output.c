@@ -105,10 +105,27 @@ static const struct hazard input_twice = {
     .fix = hazard_disable_recovery,
 };
 
+// A script does not show the write mode of a table that only its catalog defines, but a stage can.
+static bool has_other_iceberg_mode(const struct hazard_job *job)
+{
+    return hazard_job_has_sink(job, scenario_connectors_find("iceberg-upsert")) ||
+           hazard_job_has_sink(job, scenario_connectors_find("iceberg-overwrite"));
+}
+
 static bool appends_again(const struct hazard_context *context)
 {
-    return hazard_job_has(&context->job, JOB_APPENDING_COMMIT) ||
-           (hazard_has_sink(context, "iceberg-append") && !hazard_has_sink(context, "iceberg"));
+    if (hazard_job_has(&context->job, JOB_APPENDING_COMMIT)) {
+        return true;
+    }
+    for (const struct config_sink *at = hazard_script(context)->sinks; at != NULL; at = at->next) {
+        const bool is_assumed = !at->is_described || at->template_key != NULL;
+        if (config_sink_connector(context->config, at) ==
+                scenario_connectors_find("iceberg-append") &&
+            !(is_assumed && has_other_iceberg_mode(&context->job))) {
+            return !hazard_has_sink(context, "iceberg");
+        }
+    }
+    return false;
 }
 
 static bool commits_files(const struct hazard_context *context)
@@ -237,6 +254,36 @@ static bool chooses_failures(const struct hazard_check *check)
            hazard_ha(&reading) == MODEL_HA_NONE && !hazard_has_restart_strategy(&reading);
 }
 
+// Whether the runs repeat rows if the failure comes at the wrong moment.
+static bool shows_duplicates(const struct hazard_job *job)
+{
+    return hazard_job_has(job, JOB_COMMITTER) || hazard_job_has(job, JOB_DIRECT_WRITER) ||
+           hazard_job_has(job, JOB_COLLECTED_WRITER) ||
+           (hazard_job_has(job, JOB_PUBLISHED_SOURCE) && hazard_job_has(job, JOB_PUBLICATION));
+}
+
+// The verdict on duplicates is left to the runs, so runs that cannot show any must not pass.
+static void doubt_runs(struct hazard_check *check)
+{
+    const struct hazard_context *context = check->context;
+    struct hazard_check reading = *check;
+    const char *remedy = "give that table a last stage of its own, and name its sink";
+    if (!context->job.is_known || shows_duplicates(&context->job) ||
+        expects_duplicates(context->scenario) ||
+        (hazard_ha(&reading) == MODEL_HA_NONE && !hazard_has_restart_strategy(&reading))) {
+        return;
+    }
+    if (appends_again(context)) {
+        remedy = "add the committer as a last stage with parallelism 1";
+    } else if (publishes_source(context)) {
+        remedy = "add the time that the publication takes, as in job.publish: 30 s";
+    } else if (publishes_rebalanced_rows(context)) {
+        remedy = "remove sink.parallelism, or accept duplicates with the comment `# recoup: allow "
+                 "SINK-TWICE until YYYY-MM-DD, REASON`";
+    }
+    hazard_doubt_rows(check, "the sink can write rows twice, which the runs do not show", remedy);
+}
+
 static bool sink_twice_applies(struct hazard_check *check)
 {
     const struct hazard_context *context = check->context;
@@ -275,9 +322,10 @@ static bool sink_twice_applies(struct hazard_check *check)
         hazard_describe(check, KEY_HA_TYPE,
                         "A crash while INSERT INTO publishes its files can duplicate rows, because "
                         "writers that run again get other splits.");
-    } else if (!hazard_doubts_iceberg_version(check, false)) {
-        return false;
+    } else {
+        return hazard_doubts_iceberg_version(check, false) && !hazard_is_streaming(&reading);
     }
+    doubt_runs(check);
     if (finding->severity == HAZARD_ERROR &&
         (expects_duplicates(context->scenario) || chooses_failures(check))) {
         finding->severity = HAZARD_WARNING;
