@@ -97,5 +97,44 @@ class Duplicates(ScriptCase):
         self.assert_verdict(self.without(table("filesystem") + INTO, 2), 0)
 
 
+DELETIONS = (
+    "TRUNCATE TABLE d.{};",
+    "ALTER TABLE d.{} DROP PARTITION (n = 1);",
+    "ALTER TABLE d.{} PARTITION (n = 1) RENAME TO PARTITION (n = 2);",
+    "ALTER TABLE d.{} RENAME TO d.old;",
+    "DELETE FROM d.{} WHERE n = 1;",
+    "CALL sys.purge_files('d.{}');",
+    "CALL c.sys.rollback_to(tag => 'empty', `table` => 'd.{}');",
+)
+WRITE = "\nINSERT INTO d.t SELECT * FROM s;"
+
+
+def application(script):
+    draft = job(catalog("paimon") + "\n" + script)
+    draft.options["execution.target"] = "kubernetes-application"
+    draft.scan["source"] = {"connector": "sql-filesystem"}  # DELETE also reads its table
+    return draft
+
+
+class Deletions(ScriptCase):
+    def rules(self, draft):
+        return self.screen(draft, name="lint")
+
+    def test_every_way_to_empty_the_written_table_counts(self):
+        for deletion in DELETIONS:
+            with self.subTest(deletion):
+                self.assert_verdict(application(deletion.format("t") + WRITE), 1, "(MAIN-AGAIN)")
+                for script in deletion.format("u") + WRITE, WRITE + deletion.format("t"):
+                    self.assertNotIn("MAIN-AGAIN", self.rules(application(script)))
+
+    def test_a_renamed_column_deletes_nothing(self):
+        self.assert_verdict(application("ALTER TABLE d.t RENAME m TO n;" + WRITE), 0)
+
+    def test_a_temporary_definition_can_truncate_a_real_table(self):
+        draft = application("")
+        draft.script = table("paimon") + "TRUNCATE TABLE t;" + INTO
+        self.assert_verdict(draft, 1, "(MAIN-AGAIN)")
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -146,10 +146,57 @@ static void note_dropped_partitions(struct scanner *s, struct symbol *symbol, st
     }
 }
 
+// This also deletes the rows of a table that a temporary definition stands for.
+static void note_truncation(struct scanner *s, struct name name)
+{
+    sql_list_name(s, &s->deletions, name);
+    sql_qualified(s, name)->truncation = current_place(s);
+}
+
+// A procedure's table is its argument `table`, or else its first string.
+static void read_call(struct scanner *s, struct sql_token rest)
+{
+    const struct name procedure = sql_take_name(s, &rest);
+    struct sql_token table = {0};
+    if (!sql_is(
+            sql_token_at(procedure.table),
+            "PURGE_FILES DROP_PARTITION ROLLBACK_TO ROLLBACK_TO_TIMESTAMP ROLLBACK_TO_WATERMARK")) {
+        return;
+    }
+    for (bool is_named = false; strchr(";", *rest.at) == NULL; rest = sql_token_at(rest.end)) {
+        table = *rest.at == '\'' && (is_named || table.at == NULL) ? rest : table;
+        is_named =
+            *rest.at != '\'' && (is_named || strcasecmp(sql_text(s->memory, rest), "table") == 0);
+    }
+    if (table.at == NULL) {
+        return;
+    }
+    table = sql_token_at(sql_text(s->memory, table));
+    struct name name = sql_take_name(s, &table);
+    name.catalog = name.parts > 2 ? name.catalog : procedure.catalog;
+    note_truncation(s, name);
+    // The scanner has Flink's name for the current database until a script selects one.
+    if (strcasecmp(name.database, "default") == 0) {
+        name.database = "default_database";
+        note_truncation(s, name);
+    }
+}
+
+static void read_row_deletion(struct scanner *s, struct sql_token first)
+{
+    struct sql_token rest = sql_skip(sql_token_at(first.end), "TABLE FROM");
+    if (sql_is(first, "TRUNCATE DELETE")) {
+        note_truncation(s, sql_take_name(s, &rest));
+    } else if (sql_is(first, "CALL")) {
+        read_call(s, rest);
+    }
+}
+
 void sql_read_catalog_change(struct scanner *s, struct sql_token first)
 {
+    read_row_deletion(s, first);
     // This stops at TEMPORARY, because such an object ends with its JobManager.
-    struct sql_token kind = sql_skip(first, "CREATE OR REPLACE DROP TRUNCATE ALTER EXTERNAL");
+    struct sql_token kind = sql_skip(first, "CREATE OR REPLACE DROP ALTER EXTERNAL");
     if (kind.at == first.at || !sql_is(kind, "TABLE DATABASE VIEW")) {
         return;
     }
@@ -165,15 +212,17 @@ void sql_read_catalog_change(struct scanner *s, struct sql_token first)
         struct symbol *symbol = sql_qualified(s, name);
         bool needs_absence = sql_is(first, "CREATE") && !is_conditional && !symbol->is_dropped &&
                              !database_of(s, name)->is_dropped;
-        if (sql_is(kind, "TABLE") && (replaces || sql_is(first, "DROP TRUNCATE"))) {
+        // The files of a renamed table leave with it.
+        bool removes = sql_is(first, "DROP") ||
+                       (sql_is(rest, "RENAME") && sql_is(sql_token_at(rest.end), "TO"));
+        if (sql_is(kind, "TABLE") && (replaces || removes)) {
             sql_list_name(s, &s->deletions, name);
         }
-        if (replaces || sql_is(first, "DROP")) {
+        if (replaces || removes) {
             symbol->deletion = current_place(s);
             symbol->is_dropped |= !replaces;
-        } else if (sql_is(first, "TRUNCATE")) {
-            symbol->truncation = current_place(s);
-        } else if (sql_is(rest, "DROP")) {
+        } else if (sql_is(rest, "DROP") ||
+                   (sql_is(rest, "PARTITION") && sql_is(sql_find(rest, "RENAME"), "RENAME"))) {
             note_dropped_partitions(s, symbol, rest);
         } else if (needs_absence && s->result->creation.line == 0) {
             s->result->creation = current_place(s);

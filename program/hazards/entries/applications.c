@@ -475,17 +475,18 @@ static const struct hazard main_again = {
     .severity = HAZARD_WARNING,
     .title = "an application's main() is not safe to repeat",
     .benefit = "Prevents missing rows when the script deletes its output again.",
-    .description = "In application mode, every new JobManager runs main() from its start. If that "
-                   "clears the output folder, or drops, truncates or replaces the table, the rows "
-                   "of recovered writers are lost. The job ends as FINISHED, or its committer "
-                   "fails. A shorter snapshot pause makes that likelier. A CREATE without IF NOT "
-                   "EXISTS in a persistent catalog fails the application after any failover, also "
-                   "without job recovery. Session clusters are not affected.",
+    .description =
+        "In application mode, every new JobManager runs main() from its start. If that "
+        "clears the output folder, or drops, renames, empties or replaces the table, the rows "
+        "of recovered writers are lost. The job ends as FINISHED, or its committer "
+        "fails. A shorter snapshot pause makes that likelier. A CREATE without IF NOT "
+        "EXISTS in a persistent catalog fails the application after any failover, also "
+        "without job recovery. Session clusters are not affected.",
     .evidence = "Standalone applications on Flink 1.20.5 and 2.3.0: clearing the folder lost 38% "
                 "of the rows in 4 of 4 crashes, and dropping or replacing a Paimon table failed "
                 "the job. All were right without job recovery. CREATE TABLE AS failed on both "
-                "versions, and the remedy for Paimon was right on both. TRUNCATE and statements "
-                "on databases and partitions were not run.",
+                "versions, and the remedy for Paimon was right on both. TRUNCATE, DELETE, RENAME, "
+                "procedures, and statements on databases and partitions were not run.",
     .remedy = "Do not use job recovery, or make main() safe to repeat. " MAIN_REMEDY,
     .cost = "A crash then restarts the job; to keep job recovery, delete before the application "
             "starts, or for Paimon use CREATE TABLE IF NOT EXISTS and INSERT OVERWRITE.",
