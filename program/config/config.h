@@ -290,7 +290,9 @@ struct config_script {
     struct config_place offset_end;    // reads Kafka up to those offsets
     struct config_place open_offsets;  // may do either, depending on a template
     struct config_place open_source;   // reads a table whose kind of source is a template
-    struct config_place listed_offsets; // either, but only in partitions that it does not list
+    struct config_place open_statement; // that a template fills in
+    struct config_place
+        listed_offsets; // as the first two, but only in partitions that it does not list
     struct config_jars jars;            // of ADD JAR
     struct config_named_place unattributed_source; // as in config_find_unattributed_source
     bool disables_chaining;            // for one of its jobs

@@ -136,5 +136,41 @@ class Deletions(ScriptCase):
         self.assert_verdict(draft, 1, "(MAIN-AGAIN)")
 
 
+TAGS = (
+    ("{% if full %}", "{% endif %}"),
+    ("{{- if .Values.full }}", "{{- end }}"),
+    ("{{ if not .Values.full -}}{{ else }}", "{{end}}"),
+    ("{{- range $i, $day := .Values.days }}", "{{ end -}}"),
+    ("{{- with .Values.reload }}{{ $day := .day }}", "{{ end }}{{/* it's done; */}}"),
+)
+
+
+class Templates(ScriptCase):
+    def test_no_tag_hides_a_statement(self):
+        for seed in range(20):
+            draw = random.Random(seed)
+            (start, end), space = draw.choice(TAGS), draw.choice(" \n")
+            script = space.join((start, draw.choice(DELETIONS).format("t"), end, WRITE))
+            with self.subTest(seed=seed):
+                self.assert_verdict(application(script), 1, "(MAIN-AGAIN)")
+                healthy = application(space.join((start, WRITE, end)))
+                self.assertNotIn("submits no job", self.screen(healthy, name="lint"))
+                self.assert_verdict(healthy, 0)
+
+    def test_a_statement_that_is_filled_in_is_a_doubt(self):
+        for text in (
+            "${CLEANUP};",
+            "$CLEANUP;",
+            "{{ params.cleanup }};",
+            '{{ include "cleanup" . }}',
+            "{% include 'cleanup.sql' %}",
+            "{{ end_of_day }};",
+        ):
+            with self.subTest(text):
+                draft = application(text + WRITE)
+                self.assert_verdict(draft, 4, "pass the rendered script")
+                self.assert_verdict(draft, 0, comment=comment("TEMPLATE"))
+
+
 if __name__ == "__main__":
     unittest.main()

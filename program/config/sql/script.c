@@ -225,11 +225,11 @@ static void warn_if_idle(struct config_reader *reader)
 {
     struct sql_token first = sql_token_at(reader->file->text);
     while (*first.at != '\0' && !submits_job(first) && !sql_refreshes_table(first) &&
-           !sql_is(first, "SET RESET")) {
+           !sql_is(first, "SET RESET") && !sql_begins_with_variable(first)) {
         first = sql_next_statement(first);
     }
     if (*first.at == '\0') {
-        config_complain(reader, false, 1, 1,
+        config_complain(reader, false, 0, 0,
                         "this script submits no job and sets no option; without an INSERT, its "
                         "sink is unknown");
     }

@@ -48,7 +48,7 @@ static bool begins_line(const char *text, const char *at)
 // Whether the token can only begin a statement, but stands within the one that `first` begins.
 static bool is_hidden_statement(struct sql_token first, struct sql_token token)
 {
-    if (token.at == first.at || strchr("{$<%", *first.at) != NULL) {
+    if (token.at == first.at || sql_begins_with_variable(first)) {
         return false; // a template can put anything before a statement
     }
     if (sql_is(token, "SET")) {

@@ -240,17 +240,6 @@ static void note_namesake(struct scanner *s, struct sql_token token)
     }
 }
 
-// In "FROM {% if a %} x {% else %} y", the tokens make y look like an alias of x.
-static bool is_alternative(struct sql_token token, struct sql_token next)
-{
-    for (const char *at = token.end; at + 1 < next.at; at++) {
-        if (at[0] == '{' && at[1] == '%' && util_starts_with(at + strspn(at, "{%+- "), "el")) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void enter(struct scanner *s, uint32_t depth, const char *start, enum clause clause)
 {
     s->levels = config_grow(s->memory, s->levels, depth, &s->capacity, sizeof(*s->levels));
@@ -309,12 +298,13 @@ static void read_query(struct scanner *s, struct sql_token token)
         if (sql_is(token, "TABLE") && sql_is(before, "INTO OVERWRITE")) {
             continue;
         }
+        // In "FROM {% if a %} x {% else %} y", the tokens make y look like an alias of x.
         is_table = (is_table && (sql_is(token, PLACEHOLDER) || sql_is(next, PLACEHOLDER))) ||
                    sql_is(token, "JOIN APPLY UPDATE") ||
                    (sql_is(token, "INTO") && sql_is(before, "MERGE")) ||
                    (sql_is(token, "TABLE USING") && *next.at != '(') ||
                    (s->levels[s->depth].clause == CLAUSE_FROM &&
-                    (sql_is(token, "FROM , (") || is_alternative(token, next)) &&
+                    (sql_is(token, "FROM , (") || sql_has_else(token.end, next.at)) &&
                     !sql_is(before, "DISTINCT"));
         before = token;
     }
@@ -369,6 +359,15 @@ static void read_statement(struct scanner *s, struct sql_token first, bool defin
     }
 }
 
+static void note_open_statement(struct scanner *s, struct sql_token first)
+{
+    const struct sql_token start =
+        sql_is(first, "EXECUTE") ? sql_skip(first, "EXECUTE STATEMENT SET BEGIN") : first;
+    if (s->result->open_statement.line == 0 && sql_begins_with_variable(start)) {
+        s->result->open_statement = (struct config_place){s->path, s->position.line};
+    }
+}
+
 static void read_scripts(struct scanner *s, const struct config_script *script, bool defines)
 {
     s->catalog = "default_catalog";
@@ -385,6 +384,7 @@ static void read_scripts(struct scanner *s, const struct config_script *script, 
             s->in_statement = (struct changing_calls){0};
             sql_count_changing_calls(s, first, false);
             sql_read_catalog_change(s, first);
+            note_open_statement(s, first);
         }
         read_statement(s, first, defines);
     }
@@ -399,7 +399,7 @@ void config_sql_find_tables(struct scenario_memory *memory, struct config_script
     script->transaction_timeout_ns = 0;
     script->deletion = script->creation = script->offset_commit = (struct config_place){0};
     script->offset_end = script->listed_offsets = (struct config_place){0};
-    script->open_offsets = script->open_source = (struct config_place){0};
+    script->open_offsets = script->open_source = script->open_statement = (struct config_place){0};
     script->is_deletion_open = false;
     script->jars = (struct config_jars){0};
     script->unattributed_source = (struct config_named_place){0};

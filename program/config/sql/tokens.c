@@ -54,6 +54,50 @@ static const char *dbt_header_end(const char *at)
     return depth == 0 ? at : NULL;
 }
 
+// Whether the text after the opening of a template's tag begins with one of `words`.
+static bool begins_tag(const char *at, const char *words)
+{
+    at += strspn(at, "+-" CONFIG_BLANKS);
+    const size_t size = strspn(at, "abcdefghijklmnopqrstuvwxyz");
+    return !is_word_character(at[size]) && at[size] != '.' &&
+           sql_is((struct sql_token){.at = at, .end = at + size}, words);
+}
+
+// Returns the end of an action of Helm that expands to nothing, or NULL.
+static const char *helm_action_end(const char *at)
+{
+    if (at[0] != '{' || at[1] != '{') {
+        return NULL;
+    }
+    const char *word = at + 2 + strspn(at + 2, "-" CONFIG_BLANKS);
+    const char *after = word + (*word == '$' ? strcspn(word, ":=}{" CONFIG_BLANKS) : 0);
+    const bool assigns = *word == '$' && strspn(after + strspn(after, " "), ":=") > 0;
+    if (!assigns && !util_starts_with(word, "/*") &&
+        !begins_tag(word, "IF ELSE END RANGE WITH DEFINE")) {
+        return NULL;
+    }
+    // Stopping at the next action keeps the time linear if none is closed.
+    while (*word != '\0' && !util_starts_with(word, "}}") && !util_starts_with(word, "{{")) {
+        word++;
+    }
+    return *word == '}' ? word + 2 : NULL;
+}
+
+bool sql_has_else(const char *from, const char *to)
+{
+    for (const char *at = from; at + 1 < to; at++) {
+        if (at[0] == '{' && (at[1] == '%' || at[1] == '{') && begins_tag(at + 2, "ELSE ELIF")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool sql_begins_with_variable(struct sql_token first)
+{
+    return first.end > first.at && strchr("{$<%@", *first.at) != NULL;
+}
+
 struct sql_token sql_token_at(const char *from)
 {
     const char *hint = NULL;
@@ -63,13 +107,15 @@ struct sql_token sql_token_at(const char *from)
             at += strcspn(at, "\r\n");
             continue;
         }
-        const char *header_end = dbt_header_end(at);
-        if (header_end != NULL) {
-            at = header_end;
+        const char *action_end = dbt_header_end(at);
+        action_end = action_end != NULL ? action_end : helm_action_end(at);
+        if (action_end != NULL) {
+            at = action_end;
             continue;
         }
-        // The comments and tags of a Jinja template are skipped too.
-        bool is_tag = at[0] == '{' && (at[1] == '#' || at[1] == '%');
+        // The comments and tags of a Jinja template are skipped too, unless they add a file.
+        bool is_tag =
+            at[0] == '{' && (at[1] == '#' || (at[1] == '%' && !begins_tag(at + 2, "INCLUDE")));
         bool is_comment = is_tag || (at[0] == '/' && at[1] == '*');
         const char *end = is_comment ? at + 2 : token_end(at);
         bool is_hint = is_comment && !is_tag && at[2] == '+';

@@ -349,10 +349,26 @@ static bool doubts_script(struct hazard_check *check)
     return !hazard_is_streaming(&reading);
 }
 
+// No key of a stage can stand for a statement, because it may do anything.
+static bool doubts_statement(struct hazard_check *check)
+{
+    const struct config_place place = hazard_script(check->context)->open_statement;
+    struct hazard_check reading = *check;
+    if (place.line == 0 || hazard_is_streaming(&reading)) {
+        return false;
+    }
+    hazard_describe(check, KEY_RECOVERY, "A template fills in this statement.");
+    hazard_doubt_rows(check, "a template fills in a statement, which may delete or write rows",
+                      "pass the rendered script");
+    check->finding->path = place.path;
+    check->finding->line = place.line;
+    return true;
+}
+
 static bool template_applies(struct hazard_check *check)
 {
     const struct hazard_context *context = check->context;
-    if (doubts_script(check)) {
+    if (doubts_statement(check) || doubts_script(check)) {
         return true;
     }
     const char *key = scenario_flink_find_template(context->config);
@@ -381,7 +397,8 @@ static const struct hazard unrendered = {
         "from a value that Flink masks as `******`. `lint` then cannot tell, and a "
         "simulation is refused. Addresses, and values that the job does not use, may stay unknown. "
         "A template in a table's name, connector, write mode or transactions is simulated as its "
-        "default, and the verdict is \"cannot tell\" until a key of the stage supplies the value.",
+        "default, and the verdict is \"cannot tell\" until a key of the stage supplies the value. "
+        "A statement that a template fills in needs the rendered script.",
     .evidence = "A limitation of Recoup.",
     .remedy = "Use the output of `helm template`, `docker compose config` or `envsubst`. Supply a "
               "masked value with `--overlay`.",
