@@ -275,6 +275,7 @@ struct config_sink {
 struct config_script {
     const char *path;         // of the script that has `second_job_line`
     uint32_t second_job_line; // 0: no script submits several jobs
+    bool has_branches;        // in that script, so that a template may leave only one job
     struct config_source *sources; // that are read
     struct config_unknown_tables { // that are read from a catalog or with an unknown connector
         const char *names, *path;  // the first few, and where the first is read

@@ -356,6 +356,7 @@ static void follow_script(struct config_script *script, const struct config_scri
     if (script->second_job_line == 0) {
         script->path = previous->path;
         script->second_job_line = previous->second_job_line;
+        script->has_branches = previous->has_branches;
     }
     script->previous = previous;
 }

@@ -111,6 +111,7 @@ struct hazard {
     bool is_manual;                 // the user must decide on the fix, so no plan includes it
     bool is_advice_only;            // it is no misconfiguration, so plans fix it but lint omits it
     bool prevents_start;            // the cluster does not start, or rejects every job
+    bool stops_program;             // as an error, it fails every run, which is not simulated
     bool is_silent;                 // it spoils the output unnoticed, so advice shows even a note
     bool loses_rows;                // so its fix is never traded for anything else
     bool rules_out_recovery;        // a job that has it must run without job recovery

@@ -33,8 +33,11 @@ def with_long_branch(draft):
     """Adds a stage that runs for long after the table has committed."""
     other = {"name": "other", "parallelism": 1, "duration": "1 h", "sink": "jdbc-upsert"}
     draft.scenario["job"]["stages"].append(other)
-    draft.script += "CREATE TABLE u (n INT, PRIMARY KEY (n) NOT ENFORCED) "
-    draft.script += "WITH ('connector' = 'jdbc'); INSERT INTO u SELECT * FROM s;"
+    draft.script = draft.script.replace(
+        INTO,
+        "CREATE TABLE u (n INT, PRIMARY KEY (n) NOT ENFORCED) WITH ('connector' = 'jdbc');"
+        f"EXECUTE STATEMENT SET BEGIN {INTO} INSERT INTO u SELECT * FROM s; END;",
+    )
     return draft
 
 

@@ -172,5 +172,28 @@ class Templates(ScriptCase):
                 self.assert_verdict(draft, 0, comment=comment("TEMPLATE"))
 
 
+class SeveralJobs(ScriptCase):
+    def operated(self, script, release="1.20.6"):
+        return job(catalog("paimon") + script).operate(f"flink:{release}")
+
+    def test_no_command_passes_an_application_that_always_fails(self):
+        draft = self.operated(OVERWRITE)
+        self.assertEqual(self.code(draft, "--why=first", "--seed=1", name="bless"), 0)
+        draft.script += OVERWRITE
+        self.assert_verdict(draft, 1, "ONE-EXECUTE")
+        self.assertEqual(self.code(draft, name="check"), 1)
+        self.assertEqual(self.code(draft, "--vary=min-pause=20s", "--runs=10", name="sweep"), 1)
+        self.assertEqual(self.code(draft, "--set=expect={allow: [wrong-output]}"), 1)
+        self.assert_verdict(draft, 0, comment=comment("ONE-EXECUTE"))
+
+    def test_a_runner_or_a_template_may_avoid_the_limit(self):
+        self.assert_verdict(self.operated(2 * OVERWRITE, "2.3.0"), 4, "allow ONE-EXECUTE")
+        script = f"{{{{ if .full }}}} {OVERWRITE} {{{{ else }}}} {OVERWRITE} {{{{ end }}}}"
+        self.assert_verdict(self.operated(script), 4, "pass the rendered script")
+
+    def test_a_session_cluster_has_no_limit(self):
+        self.assert_verdict(job(catalog("paimon") + 2 * OVERWRITE), 0)
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -271,6 +271,7 @@ bool config_sql_read(struct config_reader *reader)
     reader->file->has_client = true;
     struct config_script script = {.path = file->path, .text_path = file->path, .text = file->text};
     script.second_job_line = read_submissions(reader, &block);
+    script.has_branches = sql_has_tag(file->text, file->text + file->size, "IF");
     // Layers are scanned together, once the last one is known.
     if (!reader->is_layer) {
         config_sql_find_tables(reader->memory, &script);

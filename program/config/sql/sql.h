@@ -17,8 +17,8 @@ struct sql_token {
 struct sql_token sql_token_at(const char *from);
 // Whether the token is one of `words`, which are in capitals and separated by spaces.
 bool sql_is(struct sql_token token, const char *words);
-// Whether the text between two tokens has the `else` of a template.
-bool sql_has_else(const char *from, const char *to);
+// Whether a text has a tag of Jinja or an action of Helm that begins with one of `words`.
+bool sql_has_tag(const char *from, const char *to, const char *words);
 // Whether a template fills in the start of the statement at `first`, or all of it.
 bool sql_begins_with_variable(struct sql_token first);
 // Whether the token is a word or a quoted name.

@@ -304,7 +304,7 @@ static void read_query(struct scanner *s, struct sql_token token)
                    (sql_is(token, "INTO") && sql_is(before, "MERGE")) ||
                    (sql_is(token, "TABLE USING") && *next.at != '(') ||
                    (s->levels[s->depth].clause == CLAUSE_FROM &&
-                    (sql_is(token, "FROM , (") || sql_has_else(token.end, next.at)) &&
+                    (sql_is(token, "FROM , (") || sql_has_tag(token.end, next.at, "ELSE ELIF")) &&
                     !sql_is(before, "DISTINCT"));
         before = token;
     }

@@ -83,10 +83,10 @@ static const char *helm_action_end(const char *at)
     return *word == '}' ? word + 2 : NULL;
 }
 
-bool sql_has_else(const char *from, const char *to)
+bool sql_has_tag(const char *from, const char *to, const char *words)
 {
     for (const char *at = from; at + 1 < to; at++) {
-        if (at[0] == '{' && (at[1] == '%' || at[1] == '{') && begins_tag(at + 2, "ELSE ELIF")) {
+        if (at[0] == '{' && (at[1] == '%' || at[1] == '{') && begins_tag(at + 2, words)) {
             return true;
         }
     }

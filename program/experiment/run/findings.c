@@ -40,15 +40,21 @@ static void find_damage(const struct hazard_context *context, struct run_finding
         const struct hazard *hazard = hazard_at(i);
         struct hazard_finding finding;
 
-        if ((hazard->impact != HAZARD_WRONG_OUTPUT && !hazard->hides_input) ||
-            !hazard_test(context, hazard, &finding) ||
-            scenario_allows_wrong_output(context->scenario)) {
+        if ((hazard->impact != HAZARD_WRONG_OUTPUT && !hazard->hides_input &&
+             !hazard->stops_program) ||
+            !hazard_test(context, hazard, &finding)) {
+            continue;
+        }
+        const bool stops = hazard->stops_program && finding.severity == HAZARD_ERROR;
+
+        if (!stops && scenario_allows_wrong_output(context->scenario)) {
             continue;
         }
         if (hazard_finding_is_in_doubt(&finding) ||
             (is_undecided_sink(&finding) && hazard_finding_is_open(&finding))) {
             util_text_format(&findings->row_doubts, "%s (%s)\n", finding.row_doubt, hazard->name);
-        } else if (!hazard_finding_is_open(&finding) || finding.damage == HAZARD_DAMAGE_NONE) {
+        } else if (!hazard_finding_is_open(&finding) ||
+                   (finding.damage == HAZARD_DAMAGE_NONE && !stops)) {
             continue;
         } else if (!is_left_to_runs(context, hazard)) {
             add_damage(&finding, findings);

@@ -10,7 +10,7 @@
 struct hazard;
 
 struct run_findings {             // the texts are lines, and may be empty
-    struct util_text damage;      // errors that make the output wrong, and that no file accepts
+    struct util_text damage;      // errors that spoil or prevent the output, and no file accepts
     struct util_text risks;       // warnings of the same kind
     struct util_text obstacle;    // why no run is a test: the cluster or the history is in doubt
     struct util_text row_doubts;  // possible damage to rows that one missing fact decides

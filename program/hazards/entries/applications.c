@@ -375,7 +375,17 @@ static bool one_execute_applies(struct hazard_check *check)
                     "The script submits several jobs. %s, an application fails at the second one, "
                     "in every run.",
                     limit != NULL ? limit : "With high availability");
-    check->finding->severity = HAZARD_WARNING;
+    check->finding->severity = HAZARD_ERROR;
+    const unsigned version = hazard_version(check);
+    if (file->script.has_branches || version == 0 || version >= 203) {
+        check->finding->severity = HAZARD_WARNING;
+        hazard_doubt_rows(check,
+                          file->script.has_branches
+                              ? "the application fails if the rendered script submits several jobs"
+                              : "the application fails at its second job, unless it has Flink 2.3 "
+                                "or later and a runner of its own that allows it",
+                          file->script.has_branches ? "pass the rendered script" : NULL);
+    }
     check->finding->path = file->script.path;
     check->finding->line = file->script.second_job_line;
     return limit != NULL || hazard_ha(check) != MODEL_HA_NONE;
@@ -397,10 +407,12 @@ static const struct hazard one_execute = {
     .ticket = "FLINK-32423",
     .severity = HAZARD_NOTE,
     .title = "a program that submits several jobs fails",
-    .description = "An application with high availability or a configured job ID fails at its "
-                   "second job. The Kubernetes operator always configures a job ID. Flink 2.3 "
-                   "lifts the limit for programs, but not for its own runner of SQL scripts. The "
-                   "rule is a warning if a SQL script shows several jobs.",
+    .description =
+        "An application with high availability or a configured job ID fails at its "
+        "second job. The Kubernetes operator always configures a job ID. Flink 2.3 "
+        "lifts the limit for programs, but not for its own runner of SQL scripts. The "
+        "rule is an error if a SQL script shows several jobs. If the release, the runner "
+        "or a template may avoid the limit, the verdict is \"cannot tell\".",
     .evidence = "Flink 1.20.5, one run: the first INSERT finished, and the second failed the "
                 "application. Flink 2.3.0 with SqlDriver: the second INSERT was rejected in 3 of 3 "
                 "runs with ZooKeeper, one of which ended as FINISHED, and in 1 of 1 with only a "
@@ -411,6 +423,7 @@ static const struct hazard one_execute = {
     .caveat = "On Flink 2.3, your own runner with one TableEnvironment may submit several jobs if "
               "execution.submit-failed-job-on-application-error is false. The operator's default "
               "is true.",
+    .stops_program = true,
     .applies = one_execute_applies,
     .doubt = one_execute_doubt,
 };

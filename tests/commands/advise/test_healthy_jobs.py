@@ -200,7 +200,7 @@ class SeveralJobs(Advising):
         self.user.write('steps.sql', TWO_INSERTS)
         finding = self.user.lint('app.yaml', 'steps.sql')['ONE-EXECUTE']
         self.assertEqual((finding['severity'], finding['file'], finding['line']),
-                         ('warning', 'steps.sql', 2))
+                         ('error', 'steps.sql', 2))
 
     def test_other_limits_do_not_hold_high_availability_back(self):
         key = 'execution.submit-failed-job-on-application-error'

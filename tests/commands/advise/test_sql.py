@@ -211,7 +211,7 @@ class Scripts(Case):
 
     def test_an_unclosed_quote_or_comment_is_reported(self):
         for opening in "'", '`', '/*', "/*+ '", '{#':
-            self.user.write('job.sql', f'SELECT 1;\nSELECT {opening} FROM h;\n')
+            self.user.write('job.sql', f'SHOW TABLES;\nSELECT {opening} FROM h;\n')
             errors = self.user.run('lint', '--config', 'on.yaml', '--overlay', 'job.sql',
                                    codes=(0, 1)).stderr
             self.assertRegex(unwrapped(errors), r'job.sql:2:8: .* unclosed quote or comment')
