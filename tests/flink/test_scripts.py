@@ -195,5 +195,15 @@ class SeveralJobs(ScriptCase):
         self.assert_verdict(job(catalog("paimon") + 2 * OVERWRITE), 0)
 
 
+class Changes(ScriptCase):
+    def test_a_new_creation_fails_the_check(self):
+        draft = application(OVERWRITE)
+        self.assertEqual(self.code(draft, "--why=first", "--runs=20", name="bless"), 0)
+        for script in "CREATE TABLE t AS SELECT * FROM s;", "CREATE TABLE u (n INT);" + OVERWRITE:
+            done = self.command(application(script), name="check")
+            self.assertEqual(done.returncode, 1, done.stdout)
+            self.assertIn("brings in MAIN-AGAIN", done.stdout)
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -44,10 +44,12 @@ static void add_report(struct check_known_issues *issues, const struct hazard_re
 static bool is_severe(const struct hazard_finding *finding)
 {
     const struct hazard *hazard = finding->hazard;
+    // An impact is the worst that a rule can do, so one that damages rows can also fail the job.
+    const bool can_fail = hazard->impact <= HAZARD_FAILED_JOB;
 
     return hazard_finding_is_open(finding) &&
            (finding->severity == HAZARD_ERROR || finding->damage != HAZARD_DAMAGE_NONE ||
-            (hazard->impact == HAZARD_FAILED_JOB && !hazard_is_simulated(hazard)));
+            (can_fail && !hazard_is_simulated(hazard)));
 }
 
 // Only the findings of lint count, because a plan also has the issues that its fixes bring in.
