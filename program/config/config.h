@@ -208,16 +208,16 @@ struct config_place {
     uint32_t line; // 0: there is none
 };
 
-// SQL that a shell script runs. Recoup does not read it.
+// SQL that a shell script or a job's arguments give to Flink. Recoup does not read it.
 struct config_unread_sql {
-    struct config_place place; // of the first statement, or else of the SQL client's command
-    bool is_embedded;          // the statements are in the script itself
-    bool starts_client;        // otherwise they may be for another program, or no SQL at all
+    struct config_place place; // of the first statement, or else of what runs it
+    bool is_embedded;          // the statements are in the file itself
+    bool is_run;               // otherwise they may be for another program, or no SQL at all
 };
 
 #define CONFIG_SQL_UNREAD                                                                          \
-    "Recoup does not read SQL inside a shell script; save the statements in a .sql file, and add " \
-    "it with --overlay"
+    "Recoup does not read SQL inside a shell script or manifest; save the statements in a .sql "   \
+    "file, and add it with --overlay"
 
 // A SET statement that is in force, as an item of a list.
 struct config_assignment {

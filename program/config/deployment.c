@@ -277,6 +277,26 @@ static void emr_read(struct config_reader *reader, uint32_t cluster, uint32_t bl
     }
 }
 
+static void arguments_read(struct config_reader *reader, struct config *config,
+                           const struct config_document *document, uint32_t spec)
+{
+    static const char *const keys[] = {"args", "jarURI", "entryClass"};
+    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+        const uint32_t value = config_node_field(document, spec, "job", keys[i]);
+        if (value == UINT32_MAX) {
+            continue;
+        }
+        const struct config_node *node = &document->nodes[value];
+        config_note_sql_argument(reader, config, node->text, node->line);
+        for (uint32_t k = 0;
+             node->kind == CONFIG_NODE_LIST && k < node->n && reader->visits++ < reader->visits_max;
+             k++) {
+            const struct config_node *item = &document->nodes[node->items[k]];
+            config_note_sql_argument(reader, config, item->text, item->line);
+        }
+    }
+}
+
 void config_fields_read(struct config_reader *reader, uint32_t cluster, uint32_t block,
                         const struct config_document *document, uint32_t spec)
 {
@@ -284,6 +304,7 @@ void config_fields_read(struct config_reader *reader, uint32_t cluster, uint32_t
     slot_limit_read(reader, cluster, block, document, spec);
     memory_read(reader, cluster, block, document, spec);
     emr_read(reader, cluster, block, document, spec);
+    arguments_read(reader, &reader->clusters[cluster].config, document, spec);
 }
 
 bool config_deployment_read(struct config_reader *reader, const struct config_document *document,

@@ -284,6 +284,9 @@ void config_dynamic_read(struct config_reader *reader, const struct config_text 
 bool config_is_shell(const struct config_file *file);
 // Warns of the options in a shell script that no reader takes, and returns its SQL.
 struct config_unread_sql config_find_unread(struct config_reader *reader);
+// Notes an argument of a job's program that is SQL, or shows that the program runs a script.
+void config_note_sql_argument(struct config_reader *reader, struct config *config, const char *text,
+                              uint32_t line);
 // The number of Flink's keys that are followed by '='.
 uint32_t config_dynamic_known(const struct config_text *text);
 // Each reads the whole file and returns whether it has options in that form: key=value lines or

@@ -577,6 +577,9 @@ static void process_read(struct config_reader *reader, const struct config_docum
     }
     if (process->role == CONFIG_MASTER) {
         follow_master(config, process);
+        for (uint32_t i = 0; config->mode == CONFIG_MODE_APPLICATION && i < words.n; i++) {
+            config_note_sql_argument(reader, config, words.items[i].text, words.items[i].line);
+        }
     } else if (process->role == CONFIG_WORKERS) {
         follow_workers(config, process);
     }

@@ -493,7 +493,9 @@ static void publish(struct config_reader *reader)
     for (uint32_t i = 0; i < reader->n_clusters; i++) {
         configs[i] = reader->clusters[i].config;
         configs[i].path = reader->file->path;
-        configs[i].unread_sql = reader->unread_sql;
+        if (configs[i].unread_sql.place.line == 0) {
+            configs[i].unread_sql = reader->unread_sql;
+        }
         configs[i].is_unnamed = configs[i].name[0] == '\0';
         config_mark_equal_processes(reader->memory, &configs[i], reader->clusters[i].blocks);
         configs[i].masters_place.path = reader->file->path;

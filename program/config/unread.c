@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Finds the parts of a shell script that no reader takes, so that they are not thought checked.
+// Finds the parts of a shell script or manifest that no reader takes, so that they are not thought
+// checked.
 #include <ctype.h>
 #include <string.h>
 
@@ -126,6 +127,37 @@ static uint32_t find_any_sql(const struct config_reader *reader)
     return 0;
 }
 
+// --- a job's arguments ---------------------------------------------------------------------------
+
+// The operator's example and Flink itself have programs that only run a script.
+static bool names_sql(const char *text)
+{
+    return util_ends_with(text, ".sql") || util_ends_with(text, ".hql") ||
+           config_mentions(text, strlen(text), "sql-runner|SqlRunner|SqlDriver");
+}
+
+static bool has_any_statement(const char *text)
+{
+    for (const char *line = text; line != NULL; line = strchr(line, '\n')) {
+        line += *line == '\n' ? 1 : 0;
+        if (has_statement(line)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void config_note_sql_argument(struct config_reader *reader, struct config *config, const char *text,
+                              uint32_t line)
+{
+    const bool is_embedded = has_any_statement(text);
+    reader->visits += (uint32_t)(strlen(text) / 64);
+    if (is_embedded || (names_sql(text) && config->unread_sql.place.line == 0)) {
+        config->unread_sql = (struct config_unread_sql){
+            .place = {reader->file->path, line}, .is_embedded = is_embedded, .is_run = true};
+    }
+}
+
 // --- the whole script ----------------------------------------------------------------------------
 
 // Only a cluster's properties have the prefix that config_dataproc_read looks for.
@@ -165,10 +197,15 @@ struct config_unread_sql config_find_unread(struct config_reader *reader)
         if (command.program == CONFIG_PROGRAM_SQL_CLIENT && sql.place.line == 0) {
             sql.place.line = first_line(&words, at);
         }
+        for (uint32_t i = command.start; config_command_submits(&command) && i < command.n; i++) {
+            if (sql.place.line == 0 && names_sql(command.words[i].text)) {
+                sql.place.line = first_line(&words, at);
+            }
+        }
         at += command.n;
     }
-    sql.starts_client = sql.place.line != 0;
-    uint32_t line = sql.starts_client ? find_sql_for_client(reader, &words) : find_any_sql(reader);
+    sql.is_run = sql.place.line != 0;
+    uint32_t line = sql.is_run ? find_sql_for_client(reader, &words) : find_any_sql(reader);
     sql.is_embedded = line != 0;
     sql.place.line = line != 0 ? line : sql.place.line;
     return sql;

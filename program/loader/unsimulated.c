@@ -276,7 +276,7 @@ static void check_script(struct scenario_loader *loader, const struct config *fi
                                   config_sink_template(file, loader->scenario->open_table)),
                    NULL);
     }
-    if ((sql->is_embedded || sql->starts_client) && !config_has_sql_layer(file)) {
+    if ((sql->is_embedded || sql->is_run) && !config_has_sql_layer(file)) {
         add_damage(loader,
                    scenario_print(&loader->memory, "%s:%u: " CONFIG_SQL_UNREAD, sql->place.path,
                                   (unsigned)sql->place.line),

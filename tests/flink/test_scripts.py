@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a SQL script does to a job counts, however the script and the stages are written."""
 
+import json
 import random
 import unittest
 
@@ -203,6 +204,42 @@ class Changes(ScriptCase):
             done = self.command(application(script), name="check")
             self.assertEqual(done.returncode, 1, done.stdout)
             self.assertIn("brings in MAIN-AGAIN", done.stdout)
+
+
+class UnreadSql(ScriptCase):
+    def verdicts(self, *files):
+        scenario = Draft().scenario | {"config-file": files}
+        self.user.write("job.yaml", json.dumps(scenario, indent=1))
+        commands = (
+            ("lint", "job.yaml"),
+            ("run", "job.yaml"),
+            ("lint", "--config=flink.yaml", *(f"--overlay={each}" for each in files[1:])),
+        )
+        return {self.user.run(*each, codes=(0, 1, 4)).returncode for each in commands}
+
+    def test_a_job_that_gets_sql_needs_its_script(self):
+        runner = {"jarURI": "local:///job.jar"}
+        drafts = [
+            Draft().operate(job=runner | more)
+            for more in (
+                {"args": ["/opt/job.sql"]},
+                {"args": ["--day", "1", "--script=/opt/job.sql"]},
+                {"args": ["--sql", f"-- The load\n{OVERWRITE}"]},
+                {"jarURI": "local:///sql-runner.jar", "args": ["/opt/job.txt"]},
+            )
+        ]
+        command = {"command": "standalone-job --job-classname Load /opt/job.sql"}
+        for draft in [*drafts, Draft().compose(command | {"restart": "on-failure"})]:
+            with self.subTest(draft.spec or draft.services):
+                draft.script = catalog("paimon") + OVERWRITE
+                self.save(draft)
+                self.assertEqual(self.verdicts("flink.yaml"), {4})
+                self.assertEqual(self.verdicts("flink.yaml", "job.sql"), {0})
+
+    def test_other_arguments_are_no_sql(self):
+        arguments = ["--url=jdbc:mysql://db/sales", "--mode", "insert", "select"]
+        self.save(Draft().operate(job={"jarURI": "local:///job.jar", "args": arguments}))
+        self.assertEqual(self.verdicts("flink.yaml"), {0})
 
 
 if __name__ == "__main__":

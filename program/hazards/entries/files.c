@@ -414,14 +414,20 @@ static bool sql_unread_applies(struct hazard_check *check)
     if (sql->place.line == 0 || (has_layer && !sql->is_embedded) || hazard_is_streaming(check)) {
         return false;
     }
-    hazard_describe(check, KEY_RECOVERY, "This shell script %s, which Recoup does not read.",
-                    !sql->is_embedded    ? "starts the SQL client with statements"
-                    : sql->starts_client ? "contains SQL"
-                                         : "may contain Flink SQL");
+    hazard_describe(check, KEY_RECOVERY, "This file %s, which Recoup does not read.",
+                    !sql->is_embedded ? "runs a SQL script"
+                    : sql->is_run     ? "contains SQL"
+                                      : "may contain Flink SQL");
     check->finding->path = sql->place.path;
     check->finding->line = sql->place.line;
-    check->finding->severity = sql->starts_client && !has_layer ? HAZARD_WARNING : HAZARD_NOTE;
+    check->finding->severity = sql->is_run && !has_layer ? HAZARD_WARNING : HAZARD_NOTE;
     check->finding->remedy = has_layer ? "Check that your SQL overlays have all of it." : NULL;
+    if (check->finding->severity == HAZARD_WARNING) {
+        hazard_doubt_rows(check, "the job's SQL is not read, and may lose or repeat rows",
+                          check->context->scenario != NULL
+                              ? "add the statements as a .sql file to config-file"
+                              : "add the statements as a .sql file with --overlay");
+    }
     return true;
 }
 
@@ -430,14 +436,16 @@ static const struct hazard sql_unread = {
     .impact = HAZARD_MISCONFIGURATION,
     .basis = HAZARD_IS_OWN,
     .severity = HAZARD_WARNING,
-    .title = "the SQL of a shell script is not checked",
-    .description =
-        "Recoup does not read SQL in a here-document, an argument or a variable, nor the files "
-        "that a script passes to the SQL client. The rules miss its options, sources and sinks. "
-        "If the script starts the SQL client and no overlay has SQL, `lint` cannot tell. "
-        "Otherwise this rule is a note.",
+    .title = "the SQL of a shell script or manifest is not checked",
+    .description = "Recoup does not read SQL in a here-document, an argument, a variable or a "
+                   "ConfigMap, nor the "
+                   "files that an argument names. The rules miss its options, sources and sinks. "
+                   "If the SQL client or the job's program gets that SQL and no overlay has any, "
+                   "the verdict is \"cannot tell\". "
+                   "Otherwise this rule is a note.",
     .evidence = "A limitation of Recoup.",
-    .remedy = "Put the statements in a .sql file, and add it with `--overlay`.",
+    .remedy = "Put the statements in a .sql file, and add it with `--overlay` or to the scenario's "
+              "config-file.",
     .hides_input = true,
     .applies = sql_unread_applies,
 };
