@@ -242,5 +242,19 @@ class UnreadSql(ScriptCase):
         self.assertEqual(self.verdicts("flink.yaml"), {0})
 
 
+class Plans(ScriptCase):
+    def test_a_compiled_plan_has_an_unknown_sink(self):
+        draft = job("EXECUTE PLAN '/opt/plan.json';")
+        draft.scenario["expect"] = {"outcome": "finished"}
+        self.assertEqual(self.code(draft), 4)
+        self.assertIn("unknown sink", self.screen(draft))
+        draft.commit["sink"] = "paimon"
+        self.assertEqual(self.code(draft), 0)
+
+    def test_a_script_that_compiles_its_plan_shows_the_sink(self):
+        draft = job(f"{catalog('paimon')}COMPILE PLAN 'p.json' FOR {INTO} EXECUTE PLAN 'p.json';")
+        self.assertNotIn("unknown sink", self.screen(draft))
+
+
 if __name__ == "__main__":
     unittest.main()

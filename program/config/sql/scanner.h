@@ -89,6 +89,7 @@ struct scanner {
     struct config_symbols *proctime_columns; // by name; they count only where a statement uses them
     // The defined tables whose sink or source can damage rows, and the tables deleted so far.
     const struct listed_name *risky_sinks, *input_formats, *deletions;
+    bool compiles_plan; // so the statements so far show the tables of a plan
     struct level *levels;
     uint32_t depth, capacity;
 };
@@ -160,5 +161,7 @@ enum sql_write { SQL_APPENDS, SQL_OVERWRITES, SQL_MAY_OVERWRITE };
 
 // Adds the table at `target` to the sinks.
 void sql_read_sink(struct scanner *s, struct sql_token target, enum sql_write write);
+// Adds a sink of which the scripts show nothing.
+void sql_add_unknown_sink(struct scanner *s);
 
 #endif

@@ -223,6 +223,12 @@ void sql_read_sink(struct scanner *s, struct sql_token target, enum sql_write wr
     sql_note_write(s, name, &table, target);
 }
 
+void sql_add_unknown_sink(struct scanner *s)
+{
+    add_sink(s, (struct name){"", "", "", 0}, &(struct table){0},
+             &(struct config_sink){.place = {s->path, s->position.line}});
+}
+
 const struct config_sink *config_find_overwrite(const struct config_script *script)
 {
     const struct config_sink *unknown = NULL; // such a table is most likely one of Hive

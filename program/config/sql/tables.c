@@ -355,6 +355,11 @@ static void read_statement(struct scanner *s, struct sql_token first, bool defin
         if (sql_refreshes_table(first)) {
             sql_read_sink(s, sql_skip(sql_token_at(kind.end), "IF NOT EXISTS"), SQL_OVERWRITES);
         }
+        s->compiles_plan |= sql_is(first, "COMPILE");
+        if (!s->compiles_plan && sql_is(first, "EXECUTE") &&
+            sql_is(sql_token_at(first.end), "PLAN")) {
+            sql_add_unknown_sink(s);
+        }
         read_query(s, kind.at != first.at ? sql_find_query(kind) : first);
     }
 }
