@@ -172,6 +172,13 @@ class Templates(ScriptCase):
                 self.assert_verdict(draft, 4, "pass the rendered script")
                 self.assert_verdict(draft, 0, comment=comment("TEMPLATE"))
 
+    def test_a_template_may_turn_on_precommit_compact(self):
+        for value, applies in ("${COMPACT}", True), ("false", False):
+            option = f"'precommit-compact' = '{value}'"
+            for script in table("paimon", f", {option}"), f"SET {option};" + table("paimon"):
+                screen = self.screen(job(script + INTO), name="lint")
+                self.assertEqual("PRECOMMIT-COMPACT" in screen, applies, script)
+
 
 class SeveralJobs(ScriptCase):
     def operated(self, script, release="1.20.6"):

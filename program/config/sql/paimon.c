@@ -54,6 +54,12 @@ void sql_note_paimon_option(struct scanner *s, const char *key, const char *valu
     }
 }
 
+// A template may turn the option on.
+static bool may_be_on(const char *value)
+{
+    return value != NULL && (strcasecmp(value, "true") == 0 || sql_is_template(value));
+}
+
 // A catalog's table-default options apply to the tables that are created in it.
 static const char *find_own_key(struct scanner *s, const struct table *catalog,
                                 const struct table *table)
@@ -61,12 +67,12 @@ static const char *find_own_key(struct scanner *s, const struct table *catalog,
     for (size_t i = 0; i < PRECOMMIT_KEYS; i++) {
         const char *value = sql_option_of(s, table, precommit_keys[i]);
         if (value != NULL) {
-            return strcasecmp(value, "true") == 0 ? precommit_keys[i] : NULL;
+            return may_be_on(value) ? precommit_keys[i] : NULL;
         }
     }
     for (size_t i = 0; i < PRECOMMIT_KEYS; i++) {
         const char *key = scenario_print(s->memory, "table-default.%s", precommit_keys[i]);
-        if (sql_option_is(s, catalog, key, "true")) {
+        if (may_be_on(sql_option_of(s, catalog, key))) {
             return precommit_keys[i];
         }
     }
@@ -105,7 +111,7 @@ static bool take_name(const char **key, const char *name)
 static enum rank rank_of(const struct config_table *table, const char *option, const char *key,
                          const char *value)
 {
-    bool is_on = strcasecmp(value, "true") == 0;
+    bool is_on = may_be_on(value);
     if (!is_on && strcasecmp(value, "false") != 0) {
         return RANK_NONE;
     }
