@@ -69,7 +69,7 @@ class Exceptions(workspace.Workspace):
                           'table.yaml': 'no-recovery'})
 
     def test_many_jobs_do_not_make_the_duplicates_of_one_silent(self):
-        self.put({'execution.runtime-mode': 'batch', 'execution.target': 'remote'},
+        self.put({'execution.runtime-mode': 'batch', 'execution.target': 'yarn-per-job'},
                  {'a.yaml': JOB.format(60, ''), 'b.yaml': JOB.format(90, ''),
                   'topic.yaml': JOB.format(60, ', sink: kafka')})
         answer = self.assert_exception_gets_its_own_advice('topic.yaml')
@@ -86,6 +86,34 @@ class Exceptions(workspace.Workspace):
                    '# recoup: allow ICEBERG-OVERWRITE until 2999-01-01, a test\n'
                    '# recoup: allow SINK-TWICE until 2999-01-01, a test\n')
         self.assertEqual(self.json(*FLEET)['exceptions'], [])
+
+    def test_a_session_cluster_gets_only_what_is_safe_for_every_job(self):
+        risks = {'format.yaml': JOB.format(60, ', sink: output-format'),
+                 'table.yaml': JOB.format(60, '') + ICEBERG,
+                 'topic.yaml': JOB.format(60, ', sink: kafka')}
+        (self.folder / 'jobs').mkdir()
+        self.write('jobs/a.yaml', JOB.format(60, ''))
+        self.write('jobs/b.yaml', JOB.format(90, ''))
+        for name, cluster in (('format.yaml', CLUSTER | {RECOVERY: 'false'}),
+                              ('table.yaml', CLUSTER), ('topic.yaml', {})):
+            with self.subTest(name):
+                cluster = cluster | {'execution.runtime-mode': 'batch',
+                                     'execution.target': 'remote'}
+                self.configure(cluster)
+                self.write('jobs/risk.yaml', risks[name])
+                answer = self.json(*FLEET)
+                pasted = cluster | options_of(answer)
+                self.assertNotEqual(pasted.get(RECOVERY), 'true')
+                self.assertEqual('restart-strategy.type' in pasted, 'restart-strategy.type' in
+                                 options_of(self.json('advise', 'jobs/risk.yaml', '--config',
+                                                      'flink.yaml', '--no-tune')))
+                for line in (line for job in answer['exceptions'] for line in job['lines']):
+                    self.assertIsNotNone(line['value'])
+                    self.assertEqual(line['needs_own_cluster'],
+                                     not line['key'].startswith('restart-strategy.'), line)
+                for job in answer['jobs']:
+                    self.assertLessEqual(job['crash_with_lines']['wrong_output'],
+                                         job['crash_today']['wrong_output'], job)
 
 
 if __name__ == '__main__':

@@ -57,6 +57,9 @@ struct fleet_facts {
     bool accepts_duplicates, limits_duplicates;
     bool has_script;
     bool has_risky_script; // it brings in a rule about the output that `properties` do not show
+    bool risks_output;     // a rule or its sink can hold back a fix
+    bool recovers;         // as written
+    enum config_mode mode; // of its cluster
     bool suppresses[FLEET_RULES_MAX]; // by the index of a rule
     struct hazard_job properties;
     char identity[DATABASE_KEY_SIZE]; // by database_job_identity
@@ -95,6 +98,7 @@ struct fleet_answer {
     int64_t period_ns;      // in which all jobs ran once, as given or as recorded
     uint32_t runs;          // per job and configuration
     bool interrupted;
+    enum config_mode mode;       // on a session cluster, the jobs share the options of its startup
     const struct advice *advice; // has no alternatives and no monthly estimate
     // fleet_answer_find sets the rest.
     struct fleet_exception *exceptions; // in the order of `order`

@@ -8,6 +8,9 @@
 #include "hazards/check.h"
 #include "loader/flink_keys.h"
 #include "util/allocate.h"
+#include "util/names.h"
+
+#define OPTION_PREFIX "config."
 
 // A rule can turn job recovery off in any row, so the plan tells the kind, and not the row.
 static enum fleet_kind kind_of(const struct advice *advice)
@@ -128,13 +131,29 @@ struct fleet_decision *fleet_decision_read(const void *bytes, size_t size)
     return decision;
 }
 
-void fleet_decision_overrides(const struct fleet_decision *decision,
+bool fleet_is_startup_option(const char *key)
+{
+    return config_key_scope(key) >= CONFIG_FOR_JOBMANAGER;
+}
+
+void fleet_decision_overrides(const struct fleet_decision *decision, bool is_session,
                               struct hazard_overrides *overrides)
 {
     const char *sets = (const char *)(decision->options + decision->n_options);
+    bool is_omitted = false;
 
     for (const char *set = sets; set < sets + decision->sets_size; set += strlen(set) + 1) {
-        hazard_overrides_add(overrides, "%s", set);
+        // Any other override follows from the option before it.
+        if (is_session && util_starts_with(set, OPTION_PREFIX)) {
+            const char *name = set + strlen(OPTION_PREFIX);
+            char *key = util_format("%.*s", (int)strcspn(name, "="), name);
+
+            is_omitted = fleet_is_startup_option(key);
+            free(key);
+        }
+        if (!is_omitted) {
+            hazard_overrides_add(overrides, "%s", set);
+        }
     }
 }
 
@@ -210,12 +229,12 @@ struct fleet_difference *fleet_decision_compare(const struct fleet_decision *dec
     for (const struct fleet_option *own = decision->options;
          own < decision->options + decision->n_options; own++) {
         if (!is_covered(own, options, n_shared, takes_plan)) {
-            differences[(*n)++] = (struct fleet_difference){own->key, own->value};
+            differences[(*n)++] = (struct fleet_difference){.key = own->key, .value = own->value};
         }
     }
     for (uint32_t i = 0; !takes_plan && i < n_shared; i++) {
         if (!sets_key(decision, options[i]->key)) {
-            differences[(*n)++] = (struct fleet_difference){options[i]->key, NULL};
+            differences[(*n)++] = (struct fleet_difference){.key = options[i]->key};
         }
     }
     free((void *)options);

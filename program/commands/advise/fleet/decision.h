@@ -34,14 +34,17 @@ struct fleet_decision { // plain data: it is copied between processes, and store
 struct fleet_difference {
     const char *key;
     const char *value; // NULL: the shared option is to be left out
+    bool needs_own_cluster; // a job cannot make this change on a session cluster
 };
 
 // Appends the decision of an advice that has a plan. Its JVM options must be hidden.
 void fleet_decision_write(const struct advice *advice, struct util_text *bytes);
 // Returns a copy of such bytes, which the caller frees; NULL if they are malformed.
 struct fleet_decision *fleet_decision_read(const void *bytes, size_t size);
-// Appends the overrides that simulate its options.
-void fleet_decision_overrides(const struct fleet_decision *decision,
+// Whether Flink reads an option when its processes start, so that no job can change it later.
+bool fleet_is_startup_option(const char *key);
+// Appends the overrides that simulate its options, or with `is_session` those that a job can set.
+void fleet_decision_overrides(const struct fleet_decision *decision, bool is_session,
                               struct hazard_overrides *overrides);
 // Whether two jobs can share their options.
 bool fleet_decisions_agree(const struct fleet_decision *a, const struct fleet_decision *b);

@@ -33,6 +33,18 @@ static void add_names(const char *lead, struct util_text *names, uint32_t n,
     util_text_release(names);
 }
 
+static bool differs_at_startup(const struct fleet_answer *a)
+{
+    for (uint32_t i = 0; i < a->n_exceptions; i++) {
+        for (uint32_t k = 0; k < a->exceptions[i].n_differences; k++) {
+            if (fleet_is_startup_option(a->exceptions[i].differences[k].key)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 void fleet_add_exception_names(const struct fleet_answer *a, struct document *document)
 {
     struct util_text names = {0};
@@ -43,6 +55,14 @@ void fleet_add_exception_names(const struct fleet_answer *a, struct document *do
     }
     add_names("The shared options do not suit every job. See below for those of", &names,
               a->n_exceptions, document);
+    if (a->mode != CONFIG_MODE_APPLICATION && differs_at_startup(a)) {
+        document_format(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, "%s",
+                        a->mode == CONFIG_MODE_SESSION
+                            ? "The jobs of a session cluster share the options that Flink reads at "
+                              "startup. The advice omits those that could damage any job's output."
+                            : "That needs a cluster for each job. If these jobs share a session "
+                              "cluster, set execution.target and repeat this command.");
+    }
     for (uint32_t i = 0; i < a->n_order; i++) {
         if (a->jobs[a->order[i]].decision->outcome.asks_to_decide) {
             add_name(&a->jobs[a->order[i]], n++, &names);
@@ -53,28 +73,31 @@ void fleet_add_exception_names(const struct fleet_answer *a, struct document *do
               &names, n, document);
 }
 
+static void describe_differences(const struct fleet_exception *exception, const char *lead,
+                                 bool have_values, bool need_own_cluster, struct util_text *text)
+{
+    for (const struct fleet_difference *one = exception->differences;
+         one < exception->differences + exception->n_differences; one++) {
+        if ((one->value != NULL) == have_values && one->needs_own_cluster == need_own_cluster) {
+            util_text_format(text, "%s    ", lead);
+            util_shown(text, one->key);
+            util_text_add(text, have_values ? ": " : "");
+            util_shown(text, have_values ? one->value : "");
+            util_text_char(text, '\n');
+            lead = "";
+        }
+    }
+}
+
 static void describe_exception(const struct fleet_job *job, const struct fleet_exception *exception,
                                struct util_text *text)
 {
-    const struct fleet_difference *end = exception->differences + exception->n_differences;
-    const char *lead = "  Leave out:\n";
-
     util_text_add(text, "For ");
     util_shown(text, job->name);
     util_text_format(text, " (%s):\n", advice_row_label(fleet_kind_row(job->decision->kind)));
-    for (const struct fleet_difference *one = exception->differences; one < end; one++) {
-        if (one->value != NULL) {
-            util_text_add(text, one == exception->differences ? "  Set:\n    " : "    ");
-            util_shown(text, one->key);
-            util_text_add(text, ": ");
-            util_shown(text, one->value);
-        } else {
-            util_text_format(text, "%s    ", lead);
-            util_shown(text, one->key);
-            lead = "";
-        }
-        util_text_char(text, '\n');
-    }
+    describe_differences(exception, "  Set:\n", true, false, text);
+    describe_differences(exception, "  Leave out:\n", false, false, text);
+    describe_differences(exception, "  Only on a cluster of its own, set:\n", true, true, text);
 }
 
 void fleet_add_exceptions(const struct fleet_answer *a, struct document *document)

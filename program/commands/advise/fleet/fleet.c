@@ -10,6 +10,7 @@
 #include "database/parts.h"
 #include "fixes/cells/sequence.h"
 #include "util/allocate.h"
+#include "util/sort.h"
 
 // --- the plan ------------------------------------------------------------------------------------
 
@@ -18,45 +19,90 @@ static bool is_decided(const struct fleet_job *job)
     return job->facts.state == FLEET_JOB && job->decision != NULL;
 }
 
-static bool shares_options(const struct fleet_job *job)
+// No job of a session cluster can opt out.
+static bool shares_options(const struct fleet *fleet, const struct fleet_job *job)
 {
-    return is_decided(job) && job->takes_shared;
+    return is_decided(job) && (job->takes_shared || fleet->mode == CONFIG_MODE_SESSION);
 }
 
 struct group { // of jobs whose decisions agree
-    const struct fleet_decision *decision;
+    const struct fleet_job *job; // one of them
     uint32_t n_jobs;
 };
 
 // Of equally common decisions, that with the fewest fixes: an overlooked exception then does no
 // harm.
-static void find_shared_decision(struct fleet *fleet)
+static bool is_preferred(const void *left, const void *right, const void *context)
+{
+    const struct group *a = left;
+    const struct group *b = right;
+
+    (void)context;
+    return a->n_jobs != b->n_jobs
+               ? a->n_jobs > b->n_jobs
+               : fleet_decision_is_more_cautious(a->job->decision, b->job->decision);
+}
+
+// Returns the groups, the most common first, and then an empty one. The caller frees them.
+static struct group *list_groups(const struct fleet *fleet)
 {
     struct group *groups = util_calloc((size_t)fleet->n_jobs + 1, sizeof(*groups));
-    const struct group *common = groups;
-    struct fleet_job *const end = fleet->jobs + fleet->n_jobs;
+    uint32_t n = 0;
 
-    for (const struct fleet_job *job = fleet->jobs; job < end; job++) {
+    for (const struct fleet_job *job = fleet->jobs; job < fleet->jobs + fleet->n_jobs; job++) {
         struct group *own = groups;
 
         if (!is_decided(job)) {
             continue;
         }
-        while (own->n_jobs > 0 && !fleet_decisions_agree(own->decision, job->decision)) {
+        while (own->n_jobs > 0 && !fleet_decisions_agree(own->job->decision, job->decision)) {
             own++;
         }
-        *own = (struct group){job->decision, own->n_jobs + 1};
-        if (own->n_jobs > common->n_jobs ||
-            (own->n_jobs == common->n_jobs &&
-             fleet_decision_is_more_cautious(own->decision, common->decision))) {
-            common = own;
+        n += own->n_jobs == 0;
+        *own = (struct group){job, own->n_jobs + 1};
+    }
+    util_sort(groups, n, sizeof(*groups), is_preferred, NULL);
+    return groups;
+}
+
+static void share_decision(struct fleet *fleet, const struct fleet_decision *decision)
+{
+    fleet->shared = decision;
+    for (struct fleet_job *job = fleet->jobs; job < fleet->jobs + fleet->n_jobs; job++) {
+        job->takes_shared = is_decided(job) && fleet_decisions_agree(job->decision, decision);
+    }
+}
+
+static enum config_mode find_mode(const struct fleet *fleet)
+{
+    enum config_mode mode = CONFIG_MODE_APPLICATION;
+
+    for (const struct fleet_job *job = fleet->jobs; job < fleet->jobs + fleet->n_jobs; job++) {
+        if (is_decided(job) && mode != CONFIG_MODE_SESSION &&
+            job->facts.mode != CONFIG_MODE_APPLICATION) {
+            mode = job->facts.mode;
         }
     }
-    fleet->shared = common->decision;
-    for (struct fleet_job *job = fleet->jobs; job < end; job++) {
-        job->takes_shared = is_decided(job) && fleet_decisions_agree(job->decision, fleet->shared);
+    return mode;
+}
+
+static bool recovers_with_own_advice(const struct fleet_job *job)
+{
+    const uint32_t kind = job->decision->kind;
+
+    return kind == FLEET_NO_FIXES ? job->facts.recovers
+                                  : kind != FLEET_NO_RECOVERY && kind != FLEET_SAFE_NO_RECOVERY;
+}
+
+// A rule can forbid job recovery although no run shows the damage.
+static bool must_lack_recovery(const struct fleet *fleet)
+{
+    for (const struct fleet_job *job = fleet->jobs; job < fleet->jobs + fleet->n_jobs; job++) {
+        if (is_decided(job) && job->facts.risks_output && !recovers_with_own_advice(job)) {
+            return true;
+        }
     }
-    free(groups);
+    return false;
 }
 
 // The rules see the script of only one job. That must be a script that can damage the output.
@@ -83,7 +129,7 @@ static bool is_suppressed_by_all(const struct fleet *fleet, uint32_t index)
     bool is_suppressed = false;
     for (uint32_t i = 0; i < fleet->n_jobs; i++) {
         const struct fleet_facts *facts = &fleet->jobs[i].facts;
-        if (!shares_options(&fleet->jobs[i]) ||
+        if (!shares_options(fleet, &fleet->jobs[i]) ||
             (is_for_sinks && !hazard_can_duplicate(&facts->properties))) {
             continue;
         }
@@ -98,7 +144,7 @@ static bool is_suppressed_by_all(const struct fleet *fleet, uint32_t index)
 static bool is_limited_by_any(const struct fleet *fleet)
 {
     for (uint32_t i = 0; i < fleet->n_jobs; i++) {
-        if (shares_options(&fleet->jobs[i]) && fleet->jobs[i].facts.limits_duplicates) {
+        if (shares_options(fleet, &fleet->jobs[i]) && fleet->jobs[i].facts.limits_duplicates) {
             return true;
         }
     }
@@ -142,6 +188,17 @@ static const char *name_job(void *context, uint32_t index)
     return ((const struct fleet *)context)->jobs[index].name;
 }
 
+static void release_advice(struct fleet *fleet)
+{
+    advice_release(&fleet->advice);
+    memset(&fleet->advice, 0, sizeof(fleet->advice));
+    fleet_source_release(&fleet->example);
+    free(fleet->comments);
+    free(fleet->histories);
+    fleet->comments = NULL;
+    fleet->histories = NULL;
+}
+
 // Gives the advice the merged properties of the jobs that share its options. One of them supplies
 // what the configuration leaves open, such as the storage, and is returned. Returns NULL without a
 // job or after an error.
@@ -152,10 +209,11 @@ static const struct fleet_job *open_jobs(struct fleet *fleet)
     bool has_own_faults = false;
     for (const struct fleet_job *job = fleet->jobs; job < fleet->jobs + fleet->n_jobs; job++) {
         has_own_faults |= job->facts.state == FLEET_JOB && job->facts.has_own_faults;
-        if (!shares_options(job)) {
+        if (!shares_options(fleet, job)) {
             continue;
         }
-        if (example == NULL || is_better_example(&job->facts, &example->facts)) {
+        if (job->takes_shared &&
+            (example == NULL || is_better_example(&job->facts, &example->facts))) {
             example = job;
         }
         hazard_job_merge(&all, &job->facts.properties);
@@ -163,7 +221,7 @@ static const struct fleet_job *open_jobs(struct fleet *fleet)
     if (example == NULL || fleet->advice.job.status != ADVISE_OK) {
         return NULL;
     }
-    advise_job_release(&fleet->advice.job);
+    release_advice(fleet);
     enum advise_status status = fleet_job_open(fleet, example, &fleet->example, &fleet->advice.job);
     fleet->advice.job.context.job = all;
     if (status == ADVISE_OK) {
@@ -179,8 +237,9 @@ static const struct fleet_job *open_jobs(struct fleet *fleet)
 }
 
 // The shared options have the timeouts of the longest job, and the fixes that any job needs. A job
-// to which that adds wrong output keeps the options of its own advice.
-static void exempt_harmed_jobs(struct fleet *fleet, const struct fleet_job *example)
+// to which that adds wrong output keeps the options of its own advice. Returns whether there is
+// one.
+static bool exempt_harmed_jobs(struct fleet *fleet, const struct fleet_job *example)
 {
     struct advice *advice = &fleet->advice;
     bool *accepts = util_calloc(2 * (size_t)fleet->n_jobs, sizeof(*accepts));
@@ -192,14 +251,15 @@ static void exempt_harmed_jobs(struct fleet *fleet, const struct fleet_job *exam
         const struct fleet_job *job = &fleet->jobs[i];
 
         accepts[i] = job->facts.accepts_duplicates;
-        has_risk |=
-            shares_options(job) && hazard_can_duplicate(&job->facts.properties) && !accepts[i];
+        has_risk |= shares_options(fleet, job) &&
+                    (job->takes_shared ? hazard_can_duplicate(&job->facts.properties) && !accepts[i]
+                                       : job->facts.risks_output);
     }
     if (has_risk) {
         advice_test_outcome(advice, &example->decision->outcome, accepts, adds);
     }
     for (uint32_t i = 0; i < fleet->n_jobs; i++) {
-        has_exempted |= fleet->jobs[i].takes_shared && adds[i];
+        has_exempted |= shares_options(fleet, &fleet->jobs[i]) && adds[i];
         fleet->jobs[i].takes_shared &= !adds[i];
     }
     // The cells have the runs of those jobs with the shared options.
@@ -207,17 +267,51 @@ static void exempt_harmed_jobs(struct fleet *fleet, const struct fleet_job *exam
         advise_cells_release(&advice->job);
     }
     free(accepts);
+    return has_exempted;
+}
+
+// A session cluster exempts no job, so it gets the most common decision that harms none. Without
+// one, it stays as it is. Returns false without a job or after an error.
+static bool find_outcome(struct fleet *fleet, struct advice_outcome *outcome)
+{
+    struct group *groups = list_groups(fleet);
+    const bool is_session = fleet->mode == CONFIG_MODE_SESSION;
+    const bool forbids_recovery = is_session && must_lack_recovery(fleet);
+    const struct fleet_job *example = NULL;
+    bool is_settled = false;
+
+    for (const struct group *group = groups; !is_settled && group->n_jobs > 0; group++) {
+        if (forbids_recovery && recovers_with_own_advice(group->job)) {
+            continue;
+        }
+        share_decision(fleet, group->job->decision);
+        example = open_jobs(fleet);
+        if (example == NULL) {
+            break;
+        }
+        advice_propose(&fleet->advice);
+        *outcome = example->decision->outcome;
+        is_settled = !exempt_harmed_jobs(fleet, example) || !is_session;
+    }
+    if (!is_settled) {
+        outcome->chosen = outcome->with_duplicates = ADVICE_CURRENT;
+        outcome->asks_to_decide = outcome->prefers_held_back = false;
+    }
+    free(groups);
+    return example != NULL;
 }
 
 // The pooled runs only describe the choice, because they would let many jobs outvote the harm to
 // one. Returns false and leaves no plan if the runs could not be completed.
-static bool adopt_plan(struct fleet *fleet, const struct fleet_job *example)
+static bool adopt_plan(struct fleet *fleet)
 {
     struct advice *advice = &fleet->advice;
+    struct advice_outcome outcome = {0};
 
-    advice_propose(advice);
-    exempt_harmed_jobs(fleet, example);
-    advice_adopt_outcome(advice, &example->decision->outcome);
+    if (!find_outcome(fleet, &outcome)) {
+        return false;
+    }
+    advice_adopt_outcome(advice, &outcome);
     if (advice->job.status == ADVISE_OK) {
         advice_review_plan(advice);
         advice_find_steps(advice);
@@ -448,9 +542,8 @@ bool fleet_run(struct fleet *fleet, const struct fleet_options *options,
                                 ? options->input.rates.period_ns
                                 : fleet_recorded_period_ns(fleet->jobs, fleet->n_jobs);
         fleet_pass_decide(fleet);
-        find_shared_decision(fleet);
-        const struct fleet_job *example = open_jobs(fleet);
-        if (example != NULL && adopt_plan(fleet, example)) {
+        answer->mode = fleet->mode = find_mode(fleet);
+        if (adopt_plan(fleet)) {
             measure(fleet, answer->period_ns);
         }
     }
@@ -465,10 +558,7 @@ bool fleet_run(struct fleet *fleet, const struct fleet_options *options,
 
 void fleet_release(struct fleet *fleet)
 {
-    advice_release(&fleet->advice);
-    fleet_source_release(&fleet->example);
-    free(fleet->comments);
-    free(fleet->histories);
+    release_advice(fleet);
     util_text_release(&fleet->probe_text);
     for (uint32_t i = 0; i < fleet->n_jobs; i++) {
         free(fleet->jobs[i].name);

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // `recoup advise --jobs`: advises each job of a folder alone, and finds one plan for the jobs of
-// the most common kind. Results are cached in a database, so a repeated command resumes.
+// the most common kind. On a session cluster, that plan must be safe for all jobs.
+// Results are cached in a database, so a repeated command resumes.
 #ifndef RECOUP_COMMANDS_ADVISE_FLEET_FLEET_H
 #define RECOUP_COMMANDS_ADVISE_FLEET_FLEET_H
 
@@ -35,7 +36,8 @@ struct fleet {
     struct fleet_job *jobs;
     uint32_t n_jobs;
     struct advise_history *histories; // by job
-    const struct fleet_decision *shared; // that most jobs have; borrowed from one of them
+    const struct fleet_decision *shared; // borrowed from one of the jobs that take it
+    enum config_mode mode;               // of their cluster
     struct advice advice;   // its job is one of those, with their merged properties
     struct fleet_source example;
     struct config config; // that job's, with the comments that count for all

@@ -71,6 +71,7 @@ static void put_exceptions(struct util_json *json, const struct fleet_answer *a)
             util_json_object(json);
             util_json_put_string(json, "key", one->differences[i].key);
             util_json_put_string(json, "value", one->differences[i].value);
+            util_json_put_bool(json, "needs_own_cluster", one->differences[i].needs_own_cluster);
             util_json_end_object(json);
         }
         util_json_end_array(json);

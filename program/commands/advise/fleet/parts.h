@@ -34,7 +34,8 @@ void fleet_work_simulate(const struct fleet *fleet, uint32_t index,
                          const struct fleet_request *request, struct pool_reply *reply);
 
 // A job that does not take the shared options gets those of its own advice, in place of the
-// fixes of a variant. Returns the id of that advice, and takes the fixes out; otherwise 0.
+// fixes of a variant. Returns the id of that advice, and takes the fixes out; otherwise 0. On a
+// session cluster the fixes stay, and the job only adds those that it can set for itself.
 int64_t fleet_adapt_variant(const struct fleet *fleet, const struct fleet_job *job,
                             struct advise_variant *variant);
 

@@ -103,14 +103,34 @@ static void find_harms(struct fleet_answer *a)
     util_sort(a->harms, a->n_harms, sizeof(*a->harms), is_more_harmful, NULL);
 }
 
+// Without shared fixes, no run has tested a part of a job's own advice by itself.
+static void mark_startup_options(const struct fleet_answer *a, struct fleet_exception *one)
+{
+    bool has_any = false;
+
+    for (uint32_t i = 0; i < one->n_differences; i++) {
+        one->differences[i].needs_own_cluster = fleet_is_startup_option(one->differences[i].key);
+        has_any |= one->differences[i].needs_own_cluster;
+    }
+    for (uint32_t i = 0; a->advice->plan.n_findings == 0 && i < one->n_differences; i++) {
+        one->differences[i].needs_own_cluster = has_any;
+    }
+}
+
 static void find_exceptions(struct fleet_answer *a)
 {
+    const bool is_session = a->mode == CONFIG_MODE_SESSION;
+
     a->exceptions = util_calloc((size_t)a->n_order + 1, sizeof(*a->exceptions));
     for (uint32_t i = 0; i < a->n_order; i++) {
         struct fleet_exception one = {.job = a->order[i]};
 
-        one.differences = fleet_decision_compare(a->jobs[one.job].decision, &a->advice->plan,
-                                                 a->jobs[one.job].takes_shared, &one.n_differences);
+        one.differences =
+            fleet_decision_compare(a->jobs[one.job].decision, &a->advice->plan,
+                                   is_session || a->jobs[one.job].takes_shared, &one.n_differences);
+        if (is_session) {
+            mark_startup_options(a, &one);
+        }
         if (one.n_differences > 0) {
             a->exceptions[a->n_exceptions++] = one;
         } else {

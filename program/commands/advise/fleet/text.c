@@ -31,6 +31,30 @@ static void add_answer(const struct fleet_answer *a, struct document *document)
     util_text_release(&subject);
 }
 
+// The answer has the mean of the jobs, which may be far from each of them.
+static void add_range(const struct fleet_answer *a, struct document *document)
+{
+    int64_t least_ns = INT64_MAX;
+    int64_t most_ns = 0;
+    char least[UTIL_PAGE_WIDTH_MIN];
+    char most[UTIL_PAGE_WIDTH_MIN];
+
+    for (uint32_t i = 0; i < a->n_order; i++) {
+        const int64_t lost_ns = a->jobs[a->order[i]].cases[FLEET_LINES].lost_ns;
+
+        least_ns = lost_ns < least_ns ? lost_ns : least_ns;
+        most_ns = lost_ns > most_ns ? lost_ns : most_ns;
+    }
+    if (least_ns < most_ns) {
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS,
+                        "These figures are means over the jobs. Depending on the job, a crash "
+                        "%sloses %s to %s.",
+                        a->advice->plan.n_findings > 0 ? "then " : "",
+                        run_cost_format(least, RUN_COST_LOST_WORK, least_ns),
+                        run_cost_format(most, RUN_COST_LOST_WORK, most_ns));
+    }
+}
+
 // Completes a row.
 static void add_costs(struct util_text *table, int64_t delay_ns, double lost_ns)
 {
@@ -221,6 +245,7 @@ void fleet_text(const struct fleet_answer *a, const struct util_style *style,
         add_import_warning(a, false, &document);
         fleet_add_exception_names(a, &document);
         add_answer(a, &document);
+        add_range(a, &document);
         advice_monthly_add_warning(&a->advice->job.input, "the advice", &a->total[FLEET_TODAY],
                                    &a->total[FLEET_LINES], &document);
         advice_add_failures(a->advice, &document);

@@ -9,6 +9,7 @@
 #include "commands/advise/fleet/parts.h"
 #include "database/job_identity.h"
 #include "experiment/scenario_files.h"
+#include "hazards/check.h"
 #include "import/import.h"
 #include "loader/metrics.h"
 #include "sim/assert.h"
@@ -157,6 +158,7 @@ static bool concerns_output(const struct hazard_finding *finding)
 static void describe_files(const struct advise_job *job, struct fleet_facts *facts)
 {
     struct hazard_report report = {0};
+    struct hazard_finding unused = {0};
     SIM_ALWAYS(hazard_count() <= FLEET_RULES_MAX);
     for (uint32_t i = 0; i < hazard_count(); i++) {
         facts->suppresses[i] = hazard_is_suppressed(&job->context, hazard_at(i));
@@ -165,12 +167,17 @@ static void describe_files(const struct advise_job *job, struct fleet_facts *fac
         job->input.accepts_duplicates || scenario_accepts_duplicates(&job->scenario);
     facts->limits_duplicates = hazard_find_limit(&job->context) != NULL;
     facts->has_script = job->scenario.cluster->script.text != NULL;
-    if (facts->has_script) {
-        hazard_lint(&job->context, &report);
-    }
+    facts->recovers =
+        hazard_recovers(&(struct hazard_check){.context = &job->context, .finding = &unused});
+    facts->mode = config_is_session(job->context.config) || hazard_is_shared(&job->context)
+                      ? CONFIG_MODE_SESSION
+                      : job->context.config->mode;
+    hazard_lint(&job->context, &report);
     for (uint32_t i = 0; i < report.n_findings; i++) {
-        facts->has_risky_script = facts->has_risky_script || concerns_output(&report.findings[i]);
+        facts->risks_output |= concerns_output(&report.findings[i]);
     }
+    facts->has_risky_script = facts->has_script && facts->risks_output;
+    facts->risks_output |= hazard_can_duplicate(&job->context.job) && !facts->accepts_duplicates;
     hazard_report_release(&report);
 }
 
@@ -294,8 +301,10 @@ int64_t fleet_adapt_variant(const struct fleet *fleet, const struct fleet_job *j
     if (job->takes_shared || variant->plan == NULL || variant->plan->n_findings == 0) {
         return 0;
     }
-    variant->plan = NULL;
-    variant->omitted = NULL;
+    if (fleet->mode != CONFIG_MODE_SESSION) {
+        variant->plan = NULL;
+        variant->omitted = NULL;
+    }
     return fleet_store_decision_id(&fleet->store, &fleet->options.input, job);
 }
 
@@ -316,7 +325,7 @@ void fleet_work_simulate(const struct fleet *fleet, uint32_t index,
     variant.usual = advise_cell_runs(request->cells[0]->usual, index);
     (void)fleet_job_open(fleet, job, &source, &opened);
     if (decision_id != 0) {
-        fleet_decision_overrides(job->decision, &opened.base);
+        fleet_decision_overrides(job->decision, fleet->mode == CONFIG_MODE_SESSION, &opened.base);
     }
     (void)advise_simulate(&opened, &variant, types);
     if (add_status(&opened, job, &source, reply)) {
