@@ -431,6 +431,17 @@ bool hazard_finding_is_open(const struct hazard_finding *finding)
            finding->exemption == NULL;
 }
 
+bool hazard_finding_is_severe(const struct hazard_finding *finding)
+{
+    const struct hazard *hazard = finding->hazard;
+    // An impact is the worst that a rule can do, so one that damages rows can also fail the job.
+    const bool can_fail = hazard->impact <= HAZARD_FAILED_JOB;
+
+    return hazard_finding_is_open(finding) &&
+           (finding->severity == HAZARD_ERROR || finding->damage != HAZARD_DAMAGE_NONE ||
+            (can_fail && !hazard_is_simulated(hazard)));
+}
+
 // --- all entries ---------------------------------------------------------------------------------
 
 void hazard_report_add(struct hazard_report *report, const struct hazard_finding *finding)

@@ -312,6 +312,8 @@ const struct hazard_finding *hazard_report_find(const struct hazard_report *repo
 void hazard_report_release(struct hazard_report *report);
 // Whether a finding is an error or warning that is neither accepted nor exempt.
 bool hazard_finding_is_open(const struct hazard_finding *finding);
+// Whether it is open, and is an error, damage to the output, or a failure that no run can show.
+bool hazard_finding_is_severe(const struct hazard_finding *finding);
 // Whether a finding has a doubt about rows that nothing has settled. The verdict is then at best
 // "cannot tell", whatever its severity.
 bool hazard_finding_is_in_doubt(const struct hazard_finding *finding);

@@ -120,6 +120,7 @@ static void find_assumptions(const struct scenario *scenario, struct sweep_findi
 
     run_print_assumed_splits(scenario, &findings->assumed_splits);
     util_text_add(&findings->assumed_storage, storage != NULL ? storage : "");
+    findings->limits_duplicates = hazard_find_limit(&context) != NULL;
     for (enum model_root_cause cause = 0; cause < MODEL_ROOT_COUNT; cause++) {
         const struct hazard *rule = hazard_of_root(cause);
 
@@ -198,6 +199,9 @@ static void compare_with_base(const struct scenario_sweep *sweep,
         scenario_or_exit(scenario_point_load(sweep, other, sweep->seed, &base)) == SCENARIO_OK) {
         find_ignored_changes(&base, file, &findings->of_files.obstacle);
         findings->rejecting_rule = ranking_rule_against_file(&base, file);
+        if (sweep->conditions[point->condition].current_point != SCENARIO_SWEEP_NO_POINT) {
+            findings->new_issue = ranking_find_new_issue(&base, file, sweep->accepts_duplicates);
+        }
     }
     scenario_release(&base);
 }

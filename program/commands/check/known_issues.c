@@ -40,25 +40,13 @@ static void add_report(struct check_known_issues *issues, const struct hazard_re
     }
 }
 
-// An error, damage to the output, or a failure that no run can show.
-static bool is_severe(const struct hazard_finding *finding)
-{
-    const struct hazard *hazard = finding->hazard;
-    // An impact is the worst that a rule can do, so one that damages rows can also fail the job.
-    const bool can_fail = hazard->impact <= HAZARD_FAILED_JOB;
-
-    return hazard_finding_is_open(finding) &&
-           (finding->severity == HAZARD_ERROR || finding->damage != HAZARD_DAMAGE_NONE ||
-            (can_fail && !hazard_is_simulated(hazard)));
-}
-
 // Only the findings of lint count, because a plan also has the issues that its fixes bring in.
 static void mark_severe(struct check_known_issues *issues, const struct hazard_report *lint)
 {
     for (uint32_t i = 0; i < lint->n_findings; i++) {
         const struct hazard_finding *finding = &lint->findings[i];
 
-        for (uint32_t k = 0; is_severe(finding) && k < issues->count; k++) {
+        for (uint32_t k = 0; hazard_finding_is_severe(finding) && k < issues->count; k++) {
             issues->list[k].is_severe |= issues->list[k].hazard == finding->hazard;
         }
     }

@@ -69,7 +69,7 @@ static void find_damage(const struct hazard_context *context, struct run_finding
 }
 
 // The simulation passes over errors that keep the cluster itself from starting.
-static void find_obstacle(const struct hazard_context *context, struct util_text *obstacle)
+static void find_obstacle(const struct hazard_context *context, struct run_findings *findings)
 {
     const struct scenario *scenario = context->scenario;
     // Otherwise the options that the cluster needs may be elsewhere, but a bad value stays bad.
@@ -77,15 +77,18 @@ static void find_obstacle(const struct hazard_context *context, struct util_text
     struct hazard_report report;
 
     if (scenario->config.rejection != MODEL_ROOT_UNKNOWN) {
+        findings->blocking_rule = hazard_of_root(scenario->config.rejection);
         return;
     }
     hazard_lint(context, &report);
-    for (uint32_t i = 0; obstacle->size == 0 && i < report.n_findings; i++) {
+    for (uint32_t i = 0; findings->blocking_rule == NULL && i < report.n_findings; i++) {
         const struct hazard_finding *finding = &report.findings[i];
 
         if (finding->hazard->prevents_start && hazard_finding_is_open(finding) &&
             (is_complete || finding->hazard == hazard_find("BAD-VALUE"))) {
-            util_text_format(obstacle, "no job starts until %s is fixed; see recoup help %s\n",
+            findings->blocking_rule = finding->hazard;
+            util_text_format(&findings->obstacle,
+                             "no job starts until %s is fixed; see recoup help %s\n",
                              finding->hazard->name, finding->hazard->name);
         }
     }
@@ -101,7 +104,7 @@ void run_findings_of(const struct scenario *scenario, struct run_findings *findi
         .accepted_causes = hazard_accepted_causes(scenario),
         .assumed_heap_bytes = config->master.heap_bytes == 0 ? model_heap_limit_bytes(config) : 0};
     context.today = scenario->today[0] != '\0' ? scenario->today : NULL;
-    find_obstacle(&context, &findings->obstacle);
+    find_obstacle(&context, findings);
     find_damage(&context, findings);
     const char *leftover_doubt =
         scenario_allows_wrong_output(scenario) ? NULL : hazard_doubt_leftovers(&context);

@@ -17,6 +17,7 @@ struct run_findings {             // the texts are lines, and may be empty
     struct util_text gap;         // why the runs may not show wrong output
     struct util_text leftover_doubt; // one more if a job leaves rows for want of a JobManager
     const struct hazard *damaging_rule; // of the first line of `damage`; or NULL
+    const struct hazard *blocking_rule; // that keeps the job from starting; or NULL
     uint64_t accepted_causes;        // as hazard_accepted_causes returns them
     uint64_t assumed_heap_bytes;  // Flink's default, if the scenario states no heap; otherwise 0
 };

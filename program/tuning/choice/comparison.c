@@ -75,6 +75,21 @@ static bool has_all_points(const struct comparison *c)
     return true;
 }
 
+static const struct hazard *find_damage(const struct grid *grid, const struct grid_point *point,
+                                        const struct sweep_findings *findings)
+{
+    if (findings->of_files.damaging_rule != NULL) {
+        return findings->of_files.damaging_rule;
+    }
+    if (findings->new_issue != NULL && findings->new_issue->impact == HAZARD_WRONG_OUTPUT) {
+        return findings->new_issue;
+    }
+    return findings->limits_duplicates &&
+                   ranking_exceeds_limit(grid, point, findings->of_files.accepted_causes)
+               ? hazard_of_root(MODEL_ROOT_SINK_TWICE)
+               : NULL;
+}
+
 // Only the stored findings know the job's scripts, and the comments that accept a rule.
 static struct comparison_objection find_objection(const struct comparison *c, uint32_t file)
 {
@@ -86,8 +101,11 @@ static struct comparison_objection find_objection(const struct comparison *c, ui
         struct sweep_findings findings;
 
         if (sweep_findings_read(&findings, c->grid, point->stored_label)) {
-            found.damage = found.damage != NULL ? found.damage : findings.of_files.damaging_rule;
+            found.blocking = findings.of_files.blocking_rule;
+            found.damage =
+                found.damage != NULL ? found.damage : find_damage(part, point, &findings);
             found.setting = found.setting != NULL ? found.setting : findings.rejecting_rule;
+            found.setting = found.setting != NULL ? found.setting : findings.new_issue;
         }
         sweep_findings_release(&findings);
         if (found.setting == NULL) {
@@ -107,6 +125,12 @@ const struct hazard *comparison_rejecting_rule(const struct comparison *c, uint3
 
     for (const struct comparison_objection *other = c->objections;
          other < c->objections + c->n_files; other++) {
+        if (other->blocking != NULL) {
+            continue;
+        }
+        if (own->blocking != NULL) {
+            return own->blocking;
+        }
         if (own->damage != NULL && other->damage == NULL) {
             return own->damage;
         }
@@ -123,7 +147,7 @@ static bool beats(const struct comparison *c, uint32_t in_case, uint32_t winner,
     const struct rating rating = comparison_rate(c, in_case, winner, loser);
     const struct hazard *rule = comparison_rejecting_rule(c, winner);
 
-    return rating.overall == CLAIM_WORSE &&
+    return rating.overall == CLAIM_WORSE && c->objections[winner].blocking == NULL &&
            (rule == NULL ||
             (rule != c->objections[winner].damage && rating.deciding < RATING_LOST_WORK));
 }

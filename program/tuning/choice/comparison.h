@@ -10,7 +10,8 @@
 #define COMPARISON_FILES_MAX 16u // each is rated against all others
 
 struct comparison_objection {     // what the rules say of a file; each may be NULL
-    const struct hazard *damage;  // an error that makes the output wrong, and that no file accepts
+    const struct hazard *blocking; // no job starts, so its runs show nothing
+    const struct hazard *damage;   // makes the output wrong, and no file accepts that
     const struct hazard *setting; // that rules out one of its values, as in any other sweep
 };
 

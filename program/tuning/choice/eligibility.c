@@ -240,6 +240,56 @@ const struct hazard *ranking_rule_against_file(const struct scenario *base,
     return rule;
 }
 
+static bool is_open_in(const struct hazard_report *report, const struct hazard *rule)
+{
+    const struct hazard_finding *finding = hazard_report_find(report, rule);
+
+    return finding != NULL && hazard_finding_is_open(finding);
+}
+
+const struct hazard *ranking_find_new_issue(const struct scenario *base,
+                                            const struct scenario *file, bool accepts_duplicates)
+{
+    const struct hazard_context contexts[] = {hazard_context_of_scenario(base),
+                                              hazard_context_of_scenario(file)};
+    const struct hazard *accepted =
+        accepts_duplicates ? hazard_of_root(MODEL_ROOT_SINK_TWICE) : NULL;
+    const struct hazard *rule = NULL;
+    struct hazard_report before = {0};
+    struct hazard_report planned = {0};
+    struct hazard_report after = {0};
+
+    hazard_lint(&contexts[0], &before);
+    hazard_plan(&contexts[0], NULL, &planned);
+    hazard_lint(&contexts[1], &after);
+    for (uint32_t i = 0; rule == NULL && i < after.n_findings; i++) {
+        const struct hazard *own = after.findings[i].hazard;
+
+        if (hazard_finding_is_severe(&after.findings[i]) && own != accepted &&
+            !is_open_in(&before, own) && !is_open_in(&planned, own)) {
+            rule = own;
+        }
+    }
+    hazard_report_release(&before);
+    hazard_report_release(&planned);
+    hazard_report_release(&after);
+    return rule;
+}
+
+bool ranking_exceeds_limit(const struct grid *grid, const struct grid_point *point,
+                           uint64_t accepted_causes)
+{
+    if (grid->current == GRID_NONE || grid->points[grid->current].n_runs == 0) {
+        return false;
+    }
+    const uint64_t others = rating_with_duplicates(accepted_causes, false);
+    const struct choice_cell before =
+        choice_cell_of(ranking_sample(grid, &grid->points[grid->current]), others);
+    const struct choice_cell after = choice_cell_of(ranking_sample(grid, point), others);
+
+    return choice_find_added_output(&before, &after, 1) != CHOICE_NONE;
+}
+
 // As in `lint`, only the advice can tell whether a fix adds duplicate rows.
 int ranking_check_fixes(const struct grid *grid, const struct grid_point *point, bool *are_safe)
 {

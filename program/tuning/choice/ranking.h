@@ -129,6 +129,13 @@ const struct hazard *ranking_rejecting_rule(const struct grid *grid,
 // axis varied that option; or NULL. A comment in the file can accept the rule.
 const struct hazard *ranking_rule_against_file(const struct scenario *base,
                                                const struct scenario *file);
+// The first severe issue that a compared file brings in, for which `check` fails it; or NULL.
+const struct hazard *ranking_find_new_issue(const struct scenario *base,
+                                            const struct scenario *file, bool accepts_duplicates);
+// Whether a point clearly has more finished runs with duplicates than the job as written, which a
+// limit forbids. `accepted_causes` are those of the point's files.
+bool ranking_exceeds_limit(const struct grid *grid, const struct grid_point *point,
+                           uint64_t accepted_causes);
 // Finds whether the sweep's fixes can be given for a point without the advice's test of the output.
 // Returns a SQLite code.
 int ranking_check_fixes(const struct grid *grid, const struct grid_point *point, bool *are_safe);

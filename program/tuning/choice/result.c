@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "database/query.h"
+#include "hazards/catalogue.h"
 #include "tuning/stored/findings.h"
 #include "util/allocate.h"
 
@@ -71,8 +72,35 @@ static void note_allowed_failures(const struct grid_point *point, uint64_t allow
     }
 }
 
-static void judge_point(struct selection *selection, const struct grid_point *point,
-                        struct run_judgement *judgement)
+// `check` fails the same changes against a baseline of the job as written.
+static void judge_change(const struct grid *grid, const struct grid_point *point,
+                         const struct sweep_findings *findings, struct run_judgement *judgement)
+{
+    const struct hazard *issue = findings->new_issue;
+    struct util_text text = {0};
+
+    if (findings->limits_duplicates &&
+        ranking_exceeds_limit(grid, point, findings->of_files.accepted_causes)) {
+        const struct choice_cell cell = ranking_count(point);
+
+        util_text_format(&text,
+                         "wrong output in %" PRIu32 " of %" PRIu32 " runs instead of %" PRIu32
+                         " with %s, although a comment limits SINK-TWICE\n",
+                         cell.silent, cell.runs, ranking_count(&grid->points[grid->current]).silent,
+                         point->stored_label);
+        run_judgement_note_lines(judgement, RUN_ENTRY_WRONG_OUTPUT, "", &text);
+        util_text_release(&text);
+    }
+    if (issue != NULL && issue != findings->of_files.damaging_rule) {
+        util_text_format(&text, "with %s, %s (%s); see `recoup help %s`\n", point->stored_label,
+                         issue->title, issue->name, issue->name);
+        run_judgement_note_lines(judgement, RUN_ENTRY_MISSED, "", &text);
+        util_text_release(&text);
+    }
+}
+
+static void judge_point(struct selection *selection, const struct grid *part,
+                        const struct grid_point *point, struct run_judgement *judgement)
 {
     struct sweep_findings findings;
     struct scenario expected = {0};
@@ -101,6 +129,7 @@ static void judge_point(struct selection *selection, const struct grid_point *po
             run_judge(findings.has_expect ? &(struct scenario){0} : &expected, &findings.of_files,
                       &tally, 1, judgement);
         }
+        judge_change(part, point, &findings, judgement);
         free(occasion);
     }
     scenario_release(&expected);
@@ -118,7 +147,7 @@ static void excuse_fixes(struct selection *selection, const struct ranking *t,
     if (!grid->is_advised || grid->current == GRID_NONE || grid->current == grid->fixed) {
         return;
     }
-    judge_point(selection, &grid->points[grid->current], &written);
+    judge_point(selection, grid, &grid->points[grid->current], &written);
     const bool is_known = selection->is_judged;
 
     // Of an earlier release's sweep, the job as written may have no findings.
@@ -151,7 +180,7 @@ static void judge_condition(struct selection *selection, uint32_t condition)
         struct run_judgement judgement = {0};
 
         if (selection_judges(selection, condition, i) && (!is_settled || i == t->best)) {
-            judge_point(selection, &t->grid->points[i], &judgement);
+            judge_point(selection, t->grid, &t->grid->points[i], &judgement);
         }
         if (i == t->best && run_judgement_verdict(&judgement) == UTIL_FAIL) {
             t->fails_sweep = true;

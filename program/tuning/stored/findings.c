@@ -67,11 +67,13 @@ static void store_files(struct sweep_findings *all, const struct grid *grid, con
     name_causes(all->allowed_causes, &allowed);
     DATABASE_QUERY(grid->queries,
                    "UPDATE sweep_advice SET content = json_set(content, '$.assumed_storage', ?,"
-                   " '$.allowed', ?, '$.damaging_rule', ?, '$.rejecting_rule', ?)"
+                   " '$.allowed', ?, '$.damaging_rule', ?, '$.rejecting_rule', ?,"
+                   " '$.blocking_rule', ?, '$.new_issue', ?, '$.limits_duplicates', ?)"
                    " WHERE sweep_key = ? AND condition_label = ? AND kind = 'findings'",
                    util_text_string(&all->assumed_storage), util_text_string(&allowed),
-                   name_of(findings->damaging_rule), name_of(all->rejecting_rule), grid->key,
-                   label);
+                   name_of(findings->damaging_rule), name_of(all->rejecting_rule),
+                   name_of(findings->blocking_rule), name_of(all->new_issue),
+                   (int64_t)all->limits_duplicates, grid->key, label);
     util_text_release(&accepted);
     util_text_release(&allowed);
 }
@@ -106,7 +108,8 @@ static bool read_files(struct sweep_findings *all, const struct grid *grid, cons
         " json_extract(content, '$.assumed_splits'), json_extract(content, '$.leftover_doubt'),"
         " json_extract(content, '$.row_doubts'), json_extract(content, '$.assumed_storage'),"
         " json_extract(content, '$.allowed'), json_extract(content, '$.damaging_rule'),"
-        " json_extract(content, '$.rejecting_rule')"
+        " json_extract(content, '$.rejecting_rule'), json_extract(content, '$.blocking_rule'),"
+        " json_extract(content, '$.new_issue'), json_extract(content, '$.limits_duplicates')"
         " FROM sweep_advice WHERE sweep_key = ? AND condition_label = ? AND kind = 'findings'"
         " AND json_valid(content)",
         grid->key, label);
@@ -126,6 +129,9 @@ static bool read_files(struct sweep_findings *all, const struct grid *grid, cons
         all->allowed_causes = causes_named(database_column_text(s.statement, 10));
         findings->damaging_rule = hazard_find(database_column_text(s.statement, 11));
         all->rejecting_rule = hazard_find(database_column_text(s.statement, 12));
+        findings->blocking_rule = hazard_find(database_column_text(s.statement, 13));
+        all->new_issue = hazard_find(database_column_text(s.statement, 14));
+        all->limits_duplicates = sqlite3_column_int(s.statement, 15) != 0;
     }
     database_statement_release(&s);
     return is_found;

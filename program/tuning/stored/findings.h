@@ -14,6 +14,8 @@ struct sweep_findings { // starts zeroed
     struct util_text assumed_storage; // of the event log, if nothing names it; may be empty
     uint64_t allowed_causes;          // of failed runs, whose rules a comment suppresses
     const struct hazard *rejecting_rule; // of a value in a compared file; or NULL
+    const struct hazard *new_issue;  // a severe one of that file, which the job as written lacks
+    bool limits_duplicates;          // a comment accepts only those of the job as written
     bool has_expect;                 // that was tested apart, with the scenario's own faults
     struct run_judgement expect;     // of those runs
 };

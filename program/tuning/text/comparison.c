@@ -119,12 +119,21 @@ bool comparison_has_measure(const struct comparison *c, enum rating_measure meas
     return has_any;
 }
 
+// A job that does not start loses no work, which is no gain.
+static bool both_start(const struct comparison *c, uint32_t a, uint32_t b)
+{
+    return c->objections[a].blocking == NULL && c->objections[b].blocking == NULL;
+}
+
 // The table counts accepted wrong output too, and so must its marks.
 static enum claim_state rate_cell(const struct comparison *c, uint32_t in_case, uint32_t file,
                                   enum rating_measure measure)
 {
     struct ranking t = c->rankings[in_case];
 
+    if (!both_start(c, c->base, file) && measure != RATING_FAILED) {
+        return CLAIM_UNKNOWN;
+    }
     t.terms.accepted_causes = 0;
     return ranking_rate(&t, comparison_point(c, in_case, c->base),
                         comparison_point(c, in_case, file), RATING_ONLY(measure))
@@ -244,6 +253,9 @@ static void describe_pair(const struct comparison *c, uint32_t from, uint32_t to
     const bool is_overruled =
         comparison_rejecting_rule(c, from) != NULL || comparison_rejecting_rule(c, to) != NULL;
 
+    if (!both_start(c, from, to)) {
+        return;
+    }
     util_text_add(text, is_overruled ? " In the runs alone, " : " ");
     add_name(c, to, "the job as written", text);
     util_text_add(text, is_better  ? " is better than "
@@ -265,7 +277,8 @@ static void describe_pair(const struct comparison *c, uint32_t from, uint32_t to
 static bool is_best_beaten(const struct comparison *c)
 {
     for (uint32_t file = 0; file < c->n_files; file++) {
-        if (file != c->best && comparison_count(c, c->best, file, CLAIM_BETTER) > 0) {
+        if (file != c->best && both_start(c, c->best, file) &&
+            comparison_count(c, c->best, file, CLAIM_BETTER) > 0) {
             return true;
         }
     }

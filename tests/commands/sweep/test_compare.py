@@ -134,6 +134,27 @@ class Comparison(Case):
         self.sweep('job.yaml', '--vary=config-file=a.yaml', *COMPARE[2:])
         self.assertEqual(self.result()['result']['verdict'], 'cannot-tell')
 
+    def test_a_file_that_check_fails_is_never_best(self) -> None:
+        yarn = 'execution.target: yarn-application\n'
+        limit = ('# recoup: limit SINK-TWICE until 2999-01-01, they do harm\n'
+                 '# recoup: allow NO-RESTART until 2999-01-01, a failure is better\n')
+        faster = f'{FIXED}{PAUSE}: 1 s\n'
+        for rule, job, own, file in (
+                ('JOB-ID', JOB, FIXED + yarn, f'{faster}{yarn}high-availability.cluster-id: a\n'),
+                ('SINK-TWICE', SINK_JOB.replace('duration: 1 s', 'duration: 1 min'),
+                 UNFIXED + limit, f'{UNFIXED}{limit}restart-strategy.type: exponential-delay\n'),
+                ('ZK-QUORUM', JOB, FIXED, re.sub(r'.*quorum.*\n', '', faster)),
+                ('[A-Z-]+', JOB, UNFIXED, re.sub(r'.*storageDir.*\n', '', UNFIXED))):
+            with self.subTest(rule):
+                for name, text in ('job.yaml', job), ('flink.yaml', own), ('a.yaml', file):
+                    self.user.write(name, text)
+                screen = unwrapped(self.sweep('job.yaml', '--vary=config-file=a.yaml',
+                                              '--failure=all', '--runs=30'))
+                self.assertRegex(screen, rf'Avoid a.yaml: .*?\({rule}\)')
+                self.assertEqual(self.rows()['a.yaml', 'crash']['verdict'], 'flagged')
+                self.assertNotIn('Every configuration passes', screen)
+                self.assertNotIn('loses 0.00', screen)
+
     def test_a_further_axis_keeps_the_own_file(self) -> None:
         for listed, own in ('a.yaml', 'as-written'), ('a.yaml,flink.yaml', 'flink.yaml'):
             self.sweep('job.yaml', f'--vary=config-file={listed}', '--vary=flush-interval=100ms',
