@@ -305,9 +305,8 @@ int sweep_prepare_verdict(struct sweep_judge *judge, struct grid *grid,
         const bool is_judged = judge->shards > 1 || has_label(labels, n_labels, point->label);
 
         // The screen and the verdict also read the findings of the job without and with the fixes.
-        if (is_judged ||
-            (sweep->n_fixes > 0 && (p == sweep->conditions[point->condition].current_point ||
-                                    p == sweep->conditions[point->condition].fixed_point))) {
+        if (is_judged || p == sweep->conditions[point->condition].current_point ||
+            p == sweep->conditions[point->condition].fixed_point) {
             code = prepare_point(judge, point, grid, is_judged);
         }
     }

@@ -99,40 +99,48 @@ static void judge_change(const struct grid *grid, const struct grid_point *point
     }
 }
 
+// `part` is the grid of the point's condition.
+static void judge_runs(const struct grid *grid, const struct grid *part,
+                       const struct grid_point *point, const struct sweep_findings *findings,
+                       struct run_judgement *judgement)
+{
+    struct scenario expected = {0};
+
+    grid_read_expectations(grid, point, &expected);
+    // As in `check`, no comment excuses a failure with the scenario's own faults or `expect`.
+    const uint64_t allowed_causes =
+        grid_has_own_faults(grid, point) || (expected.expects && !findings->has_expect)
+            ? 0
+            : findings->allowed_causes;
+    struct run_tally tally =
+        tally_point(point, findings->has_expect ? &expected : NULL, allowed_causes);
+    char *occasion = util_format("with %s", point->label);
+
+    // A failure type tests the recovery, whether or not the runs meet the history too.
+    if (!grid_has_own_faults(grid, point) && (findings->has_expect || !expected.expects)) {
+        tally.hits = (struct run_hits){0};
+    }
+    run_judgement_add(judgement, &findings->expect);
+    note_allowed_failures(point, allowed_causes, judgement);
+    tally.occasion = occasion;
+    if (grid->queries->code == SQLITE_OK) {
+        run_judge(findings->has_expect ? &(struct scenario){0} : &expected, &findings->of_files,
+                  &tally, 1, judgement);
+    }
+    judge_change(part, point, findings, judgement);
+    free(occasion);
+    scenario_release(&expected);
+}
+
 static void judge_point(struct selection *selection, const struct grid *part,
                         const struct grid_point *point, struct run_judgement *judgement)
 {
     struct sweep_findings findings;
-    struct scenario expected = {0};
 
     selection->is_judged = sweep_findings_read(&findings, selection->grid, point->stored_label);
     if (selection->is_judged) {
-        grid_read_expectations(selection->grid, point, &expected);
-        // As in `check`, no comment excuses a failure with the scenario's own faults or `expect`.
-        const uint64_t allowed_causes = grid_has_own_faults(selection->grid, point) ||
-                                                (expected.expects && !findings.has_expect)
-                                            ? 0
-                                            : findings.allowed_causes;
-        struct run_tally tally =
-            tally_point(point, findings.has_expect ? &expected : NULL, allowed_causes);
-        char *occasion = util_format("with %s", point->label);
-
-        // A failure type tests the recovery, whether or not the runs meet the history too.
-        if (!grid_has_own_faults(selection->grid, point) &&
-            (findings.has_expect || !expected.expects)) {
-            tally.hits = (struct run_hits){0};
-        }
-        run_judgement_add(judgement, &findings.expect);
-        note_allowed_failures(point, allowed_causes, judgement);
-        tally.occasion = occasion;
-        if (selection->grid->queries->code == SQLITE_OK) {
-            run_judge(findings.has_expect ? &(struct scenario){0} : &expected, &findings.of_files,
-                      &tally, 1, judgement);
-        }
-        judge_change(part, point, &findings, judgement);
-        free(occasion);
+        judge_runs(selection->grid, part, point, &findings, judgement);
     }
-    scenario_release(&expected);
     sweep_findings_release(&findings);
 }
 
@@ -242,6 +250,89 @@ int selection_judge(struct selection *selection)
         selection->is_judged = false;
     }
     return selection->grid->queries->code;
+}
+
+// --- any point -----------------------------------------------------------------------------------
+
+static const struct hazard *rule_against(const struct sweep_findings *findings)
+{
+    const struct hazard *const rules[] = {findings->of_files.blocking_rule,
+                                          findings->of_files.damaging_rule, findings->new_issue};
+
+    for (size_t i = 0; i < sizeof(rules) / sizeof(rules[0]); i++) {
+        if (rules[i] != NULL) {
+            return rules[i];
+        }
+    }
+    return findings->rejecting_rule;
+}
+
+// Only some points have findings. What all of those have is due to the job, and not to a value.
+static bool read_usual_findings(const struct grid *grid, const struct grid *part,
+                                struct sweep_findings *usual)
+{
+    bool has_any = false;
+    bool has_expect = false;
+
+    *usual = (struct sweep_findings){0};
+    for (uint32_t i = 0; i < part->n_points; i++) {
+        struct sweep_findings own = {0};
+        const bool is_stored = ranking_is_in_grid(part, i) &&
+                               sweep_findings_read(&own, grid, part->points[i].stored_label);
+
+        has_expect |= own.has_expect;
+        if (is_stored && (!has_any || rule_against(usual) != NULL)) {
+            sweep_findings_release(usual);
+            *usual = own;
+            has_any = true;
+        } else {
+            sweep_findings_release(&own);
+        }
+    }
+    // A test of `expect` with other faults holds only for its own point.
+    run_judgement_release(&usual->expect);
+    usual->has_expect = has_expect;
+    return has_any;
+}
+
+static struct sweep_objection find_objection(const struct grid *grid, const struct grid *part,
+                                             const struct grid_point *point,
+                                             const struct sweep_findings *usual)
+{
+    struct sweep_findings own;
+    struct run_judgement judgement = {0};
+    struct sweep_findings findings =
+        sweep_findings_read(&own, grid, point->stored_label) ? own : *usual;
+    struct sweep_objection objection = {.rule = rule_against(&findings)};
+
+    findings.has_expect |=
+        usual->has_expect || (grid->is_advised && !grid_has_own_faults(grid, point));
+    judge_runs(grid, part, point, &findings, &judgement);
+    if (objection.rule != NULL) {
+        objection.reason = util_format("%s (%s)", objection.rule->title, objection.rule->name);
+    } else if (run_judgement_verdict(&judgement) == UTIL_FAIL) {
+        objection.reason = util_strdup(run_judgement_first(&judgement, RUN_REASON));
+    }
+    run_judgement_release(&judgement);
+    sweep_findings_release(&own);
+    return objection;
+}
+
+void sweep_find_objections(const struct grid *grid, struct sweep_objection *objections)
+{
+    for (uint32_t c = 0; grid->is_sweep && c < grid->n_conditions; c++) {
+        const struct grid_condition *condition = &grid->conditions[c];
+        struct sweep_findings usual;
+        const bool has_findings = read_usual_findings(grid, condition->grid, &usual);
+
+        for (uint32_t i = 0; has_findings && i < condition->n_points; i++) {
+            if (condition->grid->points[i].n_runs > 0) {
+                objections[condition->points[i]] =
+                    find_objection(grid, condition->grid, &condition->grid->points[i], &usual);
+            }
+        }
+        sweep_findings_release(&usual);
+    }
 }
 
 const struct grid_point *selection_unfixed_point(const struct selection *selection)

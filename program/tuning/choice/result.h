@@ -13,6 +13,14 @@ bool selection_judges(const struct selection *selection, uint32_t condition, uin
 // recommendation of a best row that fails. It stays unjudged if the database lacks the findings of
 // such a point. Returns a SQLite code.
 int selection_judge(struct selection *selection);
+
+struct sweep_objection {       // against a point, whatever it costs
+    char *reason;              // a clause, from malloc; NULL if there is no objection
+    const struct hazard *rule; // NULL if only its runs fail the sweep
+};
+
+// Judges every point of a grid that is not pooled. `objections` is by point, and starts zeroed.
+void sweep_find_objections(const struct grid *grid, struct sweep_objection *objections);
 // Returns the point of the shown condition that lacks the sweep's fixes, or NULL if none does.
 const struct grid_point *selection_unfixed_point(const struct selection *selection);
 

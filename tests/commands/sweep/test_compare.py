@@ -154,6 +154,17 @@ class Comparison(Case):
                 self.assertEqual(self.rows()['a.yaml', 'crash']['verdict'], 'flagged')
                 self.assertNotIn('Every configuration passes', screen)
                 self.assertNotIn('loses 0.00', screen)
+                for goal in ['lost-work'], ['lost-work', '--across=failure']:
+                    said = self.user.run('recommend', 'study.db', '--minimize', *goal,
+                                         codes=(0, 1)).stdout
+                    self.assertNotRegex(said, r'Recommended: .*config-file=a\b')
+
+    def test_no_objective_selects_a_value_that_fails_the_sweep(self) -> None:
+        self.user.write('job.yaml', OVERWRITING_JOB)
+        self.sweep_file({'min-pause': '1 s, 10 s, 1 min'}, runs=12)
+        for goal in 'lost-work', 'bytes':
+            said = self.user.run('recommend', 'study.db', '--minimize', goal, codes=(1,)).stdout
+            self.assertIn('(OVERWRITE)', said.partition('\n\n')[0])
 
     def test_a_further_axis_keeps_the_own_file(self) -> None:
         for listed, own in ('a.yaml', 'as-written'), ('a.yaml,flink.yaml', 'flink.yaml'):

@@ -8,6 +8,7 @@
 #include "commands/recommend/objective/parts.h"
 #include "database/grid/review.h"
 #include "database/statement.h"
+#include "tuning/choice/result.h"
 #include "util/allocate.h"
 
 // Chooses among the candidates that meet the requirements, apart from one. Returns a SQLite code.
@@ -19,10 +20,13 @@ static int choose_point(struct recommendation *r, uint32_t omitted, struct ranki
 
     for (uint32_t i = 0; i < grid->n_points; i++) {
         const struct recommend_point *point = &r->points[i];
-        const bool meets = point->costs != NULL && point->excess <= 0 &&
+        const bool meets = point->costs != NULL && point->excess <= 0 && point->objection == NULL &&
                            !ranking_has_bad_runs(grid, &grid->points[i]);
 
         rows[i].step = point->costs != NULL ? CHOICE_EXCEEDS_BOUND : CHOICE_NOT_COMPARED;
+        if (point->costs != NULL && point->rule != NULL) {
+            rows[i] = (struct ranking_row){.step = CHOICE_REJECTED, .rule = point->rule};
+        }
         costs[i] = meets && i != omitted ? fmax(1, point->goal.value) : STATS_UNKNOWN;
     }
     // The points of other conditions have no current one in common.
@@ -34,8 +38,10 @@ static int choose_point(struct recommendation *r, uint32_t omitted, struct ranki
 static bool is_nearer(const struct recommendation *r, uint32_t a, uint32_t b)
 {
     const struct grid_point *points = r->grid->points;
-    const bool rejects_a = ranking_rejecting_rule(r->grid, &points[a]) != NULL;
-    const bool rejects_b = ranking_rejecting_rule(r->grid, &points[b]) != NULL;
+    const bool rejects_a =
+        r->points[a].rule != NULL || ranking_rejecting_rule(r->grid, &points[a]) != NULL;
+    const bool rejects_b =
+        r->points[b].rule != NULL || ranking_rejecting_rule(r->grid, &points[b]) != NULL;
     const int order = run_rank(run_outcomes_bad_share(&points[a].outcomes), r->points[a].excess,
                                run_outcomes_bad_share(&points[b].outcomes), r->points[b].excess);
 
@@ -126,10 +132,39 @@ static void compare_runner_up(struct recommendation *r)
     d->goal.clear &= !d->lacks_common_runs;
 }
 
+// A pooled point has the objections of all its conditions.
+static void find_objections(struct recommendation *r)
+{
+    struct grid *whole = &r->opened;
+    struct sweep_objection *all = util_calloc((size_t)whole->n_points + 1, sizeof(*all));
+
+    sweep_find_objections(whole, all);
+    for (uint32_t i = 0; i < r->n_candidates; i++) {
+        const struct grid_point *source = &r->grid->points[r->candidates[i]];
+        struct recommend_point *point = &r->points[r->candidates[i]];
+
+        for (uint32_t m = 0; point->rule == NULL && (m == 0 || m < source->n_members); m++) {
+            const struct grid_point *part = source->n_members > 0 ? source->members[m] : source;
+            const struct sweep_objection *own = &all[grid_point_index(whole, part->id)];
+
+            if (own->reason != NULL) {
+                point->objection = grid_copy(whole, own->reason);
+                point->rule = own->rule;
+            }
+        }
+    }
+    for (uint32_t i = 0; i < whole->n_points; i++) {
+        free(all[i].reason);
+    }
+    free(all);
+}
+
 int recommend_judge(struct recommendation *r)
 {
     struct ranking_row *rows = recommend_alloc(r, r->grid->n_points, sizeof(*rows));
     struct ranking_row *others = recommend_alloc(r, r->grid->n_points, sizeof(*others));
+
+    find_objections(r);
     int code = choose_point(r, GRID_NONE, rows, &r->objective.point);
 
     r->objective.rows = rows;

@@ -79,6 +79,16 @@ void recommend_make_column(struct recommendation *r)
 
 // --- the answer ----------------------------------------------------------------------------------
 
+// The screen has other sentences for a missed bound and for runs that end badly.
+static bool fails_by_objection(const struct recommendation *r)
+{
+    const struct recommend_point *point = &r->points[r->answer];
+
+    return point->objection != NULL &&
+           (point->rule != NULL ||
+            (point->excess <= 0 && !ranking_has_bad_runs(r->grid, &r->grid->points[r->answer])));
+}
+
 static const char *introduce_answer(const struct recommendation *r)
 {
     bool has_any_within = false;
@@ -87,6 +97,9 @@ static const char *introduce_answer(const struct recommendation *r)
         return selection_status(&r->selection) != RANKING_NONE
                    ? "Recommended"
                    : "Best in these runs, but not recommended";
+    }
+    if (fails_by_objection(r)) {
+        return "No setting can be recommended. The closest is";
     }
     for (uint32_t i = 0; i < r->n_candidates; i++) {
         has_any_within |= r->points[r->candidates[i]].excess <= 0;
@@ -129,6 +142,11 @@ static void add_answer(const struct recommendation *r, const struct util_style *
     }
     util_text_format(&text, "%s: ", introduce_answer(r));
     util_shown(&text, recommend_label(answer));
+    if (fails_by_objection(r)) {
+        util_text_add(&text, "\nIt is ruled out: ");
+        util_shown(&text, r->points[r->answer].objection);
+        util_text_char(&text, '.');
+    }
     document_add(document, DOCUMENT_ANSWER, DOCUMENT_ALWAYS, NULL, &text);
     if (r->selects_condition && r->objective.point != GRID_NONE) {
         describe_selected_condition(r, &text);

@@ -71,6 +71,8 @@ struct recommend_point { // what an objective adds to a point of the grid
     struct recommend_measured goal;
     struct recommend_measured bounds[RECOMMEND_BOUNDS_MAX];
     double excess; // over its worst bound, as a share of that limit; 0 if all bounds hold
+    const char *objection;     // why it fails the sweep or `lint`, as a clause; or NULL
+    const struct hazard *rule; // of that objection; or NULL
 };
 
 struct recommend_difference {       // the runner-up less the best point, in the goal
