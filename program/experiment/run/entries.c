@@ -108,6 +108,36 @@ void run_judgement_lines(const struct run_judgement *judgement, enum run_effect 
     }
 }
 
+static bool counts_bad_runs(const struct run_entry *entry)
+{
+    return strstr(entry->text, RUN_WRONG_RUNS) == entry->text ||
+           strstr(entry->text, RUN_FAILED_RUNS) != NULL ||
+           strstr(entry->text, RUN_BAD_RUNS) != NULL;
+}
+
+void run_judgement_conclude(const struct run_judgement *judgement, bool has_counts,
+                            struct util_text *paragraph)
+{
+    const bool fails = run_judgement_verdict(judgement) == UTIL_FAIL;
+
+    for (uint32_t i = 0; i < judgement->n_entries; i++) {
+        const struct run_entry *entry = &judgement->entries[i];
+
+        if (run_entry_effect(entry->kind) != (fails ? RUN_REASON : RUN_DOUBT) ||
+            (has_counts && counts_bad_runs(entry))) {
+            continue;
+        }
+        // The remedy follows the semicolon.
+        char *clause = util_format("%.*s", (int)strcspn(entry->text, ";"), entry->text);
+
+        if (strstr(util_text_string(paragraph), clause) == NULL) {
+            util_text_format(paragraph, " %s: %s.", fails ? "Fail" : "Cannot tell", clause);
+        }
+        free(clause);
+        return;
+    }
+}
+
 void run_judgement_json(const struct run_judgement *judgement, struct util_json *json)
 {
     static const char *const keys[RUN_EFFECTS] = {

@@ -9,6 +9,11 @@
 #include "util/json.h"
 #include "util/verdict.h"
 
+// The words of the entries that only count runs which end badly.
+#define RUN_WRONG_RUNS "wrong output in "
+#define RUN_FAILED_RUNS "fail or hang"
+#define RUN_BAD_RUNS "do not finish with the right output"
+
 enum run_effect {
     RUN_REASON,  // why the scenario fails
     RUN_DOUBT,   // why it could not pass even without those
@@ -75,6 +80,10 @@ enum util_verdict run_judgement_verdict(const struct run_judgement *judgement);
 // Appends a line for each entry with this effect, behind `lead`.
 void run_judgement_lines(const struct run_judgement *judgement, enum run_effect effect,
                          const char *lead, struct util_text *lines);
+// Appends the first reason or doubt to the paragraph that opens a screen, unless it is there
+// already. With `has_counts`, the paragraph has the runs that fail, hang or have wrong output.
+void run_judgement_conclude(const struct run_judgement *judgement, bool has_counts,
+                            struct util_text *paragraph);
 // Writes the members "verdict", "reasons", "doubts" and "risks".
 void run_judgement_json(const struct run_judgement *judgement, struct util_json *json);
 

@@ -66,7 +66,7 @@ static void judge_output(const struct run_findings *findings, const struct run_t
     // The expectations of a single run say so themselves.
     if (worst->verdict == NULL) {
         // A run and its spared run can be wrong for different causes.
-        util_text_format(&line, "wrong output in %" PRIu32 " of %" PRIu32 " runs",
+        util_text_format(&line, RUN_WRONG_RUNS "%" PRIu32 " of %" PRIu32 " runs",
                          most < worst->runs ? most : worst->runs, worst->runs);
         add_occasion(&line, worst);
         if (worst->wrong_spared.runs[sorted[0]] == most) {
@@ -152,8 +152,8 @@ static void describe_misses(const struct scenario *scenario, const struct run_ta
 
     util_text_format(&line, "%" PRIu32 " of %" PRIu32 " runs %s", tally->unmet, tally->runs,
                      scenario->expects                   ? "miss `expect`"
-                     : tally->unfinished == tally->unmet ? "fail or hang"
-                                                         : "do not finish with the right output");
+                     : tally->unfinished == tally->unmet ? RUN_FAILED_RUNS
+                                                         : RUN_BAD_RUNS);
     add_occasion(&line, tally);
     note(j, RUN_ENTRY_MISSED, &line);
 }

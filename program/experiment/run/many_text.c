@@ -53,6 +53,8 @@ void run_many_add_answer(const struct scenario *scenario, uint32_t made, uint32_
 static void add_verdict(const struct run_many *many, const struct run_many_summary *s,
                         const struct util_style *style, struct document *document)
 {
+    struct run_judgement judgement = run_judge_many(many);
+    const bool fails = run_judgement_verdict(&judgement) == UTIL_FAIL;
     struct util_text words = {0};
 
     util_text_format(&words, "%s (%s): ", many->scenario->name,
@@ -73,12 +75,15 @@ static void add_verdict(const struct run_many *many, const struct run_many_summa
         run_summary_describe(&s->overall, style, &words);
     }
     run_describe_basis(&many->scenario->config, s->overall.costs[RUN_COST_FAULTLESS].max, &words);
-    bool misses =
-        run_bounds_have(many->bounds, many->scenario->n_statistical_bounds, RUN_BOUND_MISSED);
-    util_text_add(&words, misses ? " The runs miss a bound of `expect`." : "");
+    // The sentences above say so if there are too few runs for a verdict.
+    if (s->n > 0 &&
+        (fails || (many->n == many->asked && !run_fault_counts_lack_hits(&many->faults)))) {
+        run_judgement_conclude(&judgement, true, &words);
+    }
+    run_judgement_release(&judgement);
     run_describe_limits(many->scenario, &words);
-    run_many_add_answer(many->scenario, many->n, many->asked, "run",
-                        s->bug || s->unmet > 0 || misses ? UTIL_RED : UTIL_BOLD, &words, document);
+    run_many_add_answer(many->scenario, many->n, many->asked, "run", fails ? UTIL_RED : UTIL_BOLD,
+                        &words, document);
 }
 
 static void add_states(const struct run_many *many, const struct run_many_summary *s,

@@ -150,7 +150,8 @@ static void describe_added_output(const struct selection *selection, uint32_t qu
                          ranking_count(&grid->points[grid->fixed]).silent,
                          ranking_count(&grid->points[grid->current]).silent);
     }
-    util_text_add(text, ", so recoup advise will ask you first. ");
+    util_text_add(text,
+                  ". If recoup advise confirms that, it omits those fixes or asks you first. ");
 }
 
 // No run need show such damage, and the fixes against it can look like a mere cost.

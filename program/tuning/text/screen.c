@@ -3,6 +3,7 @@
 // The screen of a sweep. With stored advice, that gives the answer and the options. Otherwise the
 // screen names the best row, and the command that gives the options.
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "database/source_digest.h"
@@ -10,6 +11,7 @@
 #include "models/version.h"
 #include "tuning/stored/original.h"
 #include "tuning/text/text.h"
+#include "util/allocate.h"
 #include "util/shell.h"
 #include "util/shown.h"
 
@@ -230,20 +232,12 @@ static void add_varied_answer(const struct selection *selection, struct document
 
 static void add_compared_answer(const struct selection *selection, struct document *document)
 {
-    const struct run_judgement *result = &selection->result;
-    const bool has_best = selection->comparison.best != GRID_NONE;
     struct util_text text = {0};
 
     comparison_describe_best(&selection->comparison, &text);
     comparison_describe_reasons(&selection->comparison, &text);
     selection_describe_assumptions(selection, &text);
     document_add(document, DOCUMENT_ANSWER, DOCUMENT_ALWAYS, NULL, &text);
-    if (has_best && !selection_has_advice(selection) &&
-        run_judgement_verdict(result) == UTIL_FAIL) {
-        util_text_format(&text, "The best one does not pass: %s.",
-                         run_judgement_first(result, RUN_REASON));
-        document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &text);
-    }
 }
 
 // --- notes ---------------------------------------------------------------------------------------
@@ -477,8 +471,28 @@ static uint32_t count_leading(const struct selection *selection)
     return selection_opens_with_rows(selection) ? 0 : selection->advice.n_leading;
 }
 
+// Most readers stop after the first paragraph, and the line with the result comes last.
+static void add_verdict(const struct selection *selection, struct document_block *answer)
+{
+    const enum util_verdict verdict = run_judgement_verdict(&selection->result);
+    struct util_text text = {0};
+
+    // The answer says itself that runs are missing, or that an earlier rule has decided.
+    if (!selection->is_judged || selection_is_incomplete(selection) ||
+        selection->grid->has_earlier_rule || verdict == UTIL_PASS) {
+        return;
+    }
+    util_text_add(&text, answer->text);
+    run_judgement_conclude(&selection->result, selection_has_failing_best(selection), &text);
+    free(answer->text);
+    answer->text = util_strdup(util_text_string(&text));
+    util_text_release(&text);
+}
+
 static void add_opening(const struct selection *selection, struct document *document)
 {
+    const uint32_t first = document->n_blocks;
+
     if (has_compared_files(selection)) {
         add_compared_answer(selection, document);
     } else if (!selection_has_advice(selection)) {
@@ -487,6 +501,12 @@ static void add_opening(const struct selection *selection, struct document *docu
         add_varied_answer(selection, document);
     } else {
         document_append(document, &selection->advice.screen, 0, count_leading(selection));
+    }
+    for (uint32_t i = first; i < document->n_blocks; i++) {
+        if (document->blocks[i].kind == DOCUMENT_ANSWER) {
+            add_verdict(selection, &document->blocks[i]);
+            break;
+        }
     }
     selection_add_warnings(selection, document);
 }

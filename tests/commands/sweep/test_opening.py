@@ -4,7 +4,7 @@
 import re
 import unittest
 
-from small_jobs import JOB, SINK_JOB, UNFIXED, Case, unwrapped
+from small_jobs import FIXED, JOB, SINK_JOB, UNFIXED, Case, unwrapped
 
 KUBERNETES = '''high-availability.type: kubernetes
 high-availability.storageDir: hdfs:///flink/ha
@@ -47,6 +47,20 @@ def row(screen: str, start: str) -> list[str]:
 
 
 class Worst(Case):
+    def test_the_opening_has_whatever_keeps_the_job_from_passing(self) -> None:
+        kafka = SINK_JOB.replace('commits: true', 'sink: kafka-exactly-once, '
+                                                  'transaction-timeout: 10 s')
+        kafka += 'profile: flink-2.1\n'
+        bound = JOB + 'faults: [{at: 50%, kill: jobmanager}]\nexpect: {delay: {at-most: 1 s}}\n'
+        for job, flink, reason in ((kafka, FIXED, 'KAFKA-TIMEOUT'), (bound, FIXED, 'expect'),
+                                   (JOB, re.sub(r'.*quorum.*\n', '', FIXED), 'ZK-QUORUM')):
+            self.user.write('job.yaml', job)
+            self.user.write('flink.yaml', flink)
+            run = self.user.run('run', 'job.yaml', '--runs=12', codes=(1, 4)).stdout
+            for screen in (run, self.sweep_file({'min-pause': '1 s, 1 min'}, runs=12),
+                           self.sweep('job.yaml', '--vary=min-pause=1min', '--runs=12')):
+                self.assertIn(reason, opening(screen))
+
     def test_a_job_that_can_lose_rows_opens_with_that(self) -> None:
         self.user.write('flink.yaml', KUBERNETES)
         self.user.write('job.yaml', EXPORT.replace('sink: kafka', 'sink: sql-filesystem').replace(
@@ -191,7 +205,7 @@ class ExitCode(Case):
     def test_wrong_output_of_the_fixes_alone_passes_with_a_warning(self) -> None:
         screen = self.export('parallelism.default: 2\n', 0)
         self.assertRegex(opening(screen), r'raise the runs with wrong output from 0 to \d+.* '
-                                          'recoup advise will ask')
+                                          'or asks you first')
         result = self.result()
         self.assertEqual((result['result']['verdict'], result['recommended']), ('pass', None))
         self.assertIn('wrong output in', result['result']['risks'][0])
