@@ -18,7 +18,15 @@ double grid_shown_low(const struct run_spread *estimate)
 
 struct run_spread grid_summarize_faultless(const struct grid_point *point)
 {
-    return stats_summarize_cost(point->runs, point->n_runs, RUN_COST_FAULTLESS, 0);
+    struct run_spread spread =
+        stats_summarize_cost(point->runs, point->n_runs, RUN_COST_FAULTLESS, 0);
+
+    if (point->scaled_faultless_ns > 0 && spread.mean > 0) {
+        spread.low_95 *= point->scaled_faultless_ns / spread.mean;
+        spread.high_95 *= point->scaled_faultless_ns / spread.mean;
+        spread.mean = point->scaled_faultless_ns;
+    }
+    return spread;
 }
 
 struct run_spread grid_summarize(const struct grid_point *point, enum grid_metric metric,

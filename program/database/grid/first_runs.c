@@ -127,7 +127,13 @@ static uint32_t find_similar(const struct grid *grid, uint32_t index)
 static void scale_point(struct grid *grid, uint32_t index, uint32_t similar)
 {
     struct grid_point *point = &grid->points[index];
+    const double first_ns = grid_summarize_faultless(&grid->first->points[similar]).mean;
 
+    if (first_ns > 0) {
+        point->scaled_faultless_ns = grid_summarize_faultless(&grid->points[similar]).mean *
+                                     grid_summarize_faultless(&grid->first->points[index]).mean /
+                                     first_ns;
+    }
     for (enum grid_metric m = 0; m < GRID_METRICS; m++) {
         const double own_first = grid->first->points[index].all[m].mean;
         const double first = grid->first->points[similar].all[m].mean;

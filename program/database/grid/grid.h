@@ -104,6 +104,7 @@ struct grid_point {
     uint32_t n_runs;
     // It has fewer runs than others of a race. Its means are scaled to those of a similar point.
     bool has_fewer_runs;
+    double scaled_faultless_ns; // its mean duration without a fault; 0 if it is not scaled
     uint32_t n_omitted_runs;  // by grid_keep_first_runs; its violations and faults still count them
     uint32_t n_failover;      // runs with a failover
     uint32_t n_findings;      // runs with findings

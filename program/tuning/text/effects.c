@@ -202,18 +202,42 @@ static size_t find_largest(const struct selection *selection, struct span *span,
     return i;
 }
 
-// The next sentence names only the values that the best row changes.
-static void describe_largest_setting(const struct ranking *t, uint32_t axis, struct util_text *text)
+// The table shows the lowest value's gain, so the sentence must say why that was not enough.
+static void describe_kept_value(const struct ranking *t, const struct span *span, const char *name,
+                                struct util_text *text)
 {
-    const struct grid *grid = t->grid;
-    const uint32_t value = grid->points[t->center].values[axis];
+    const struct grid_axis *axis = &t->grid->axes[span->axis];
+    const uint32_t winner = t->winners[span->axis];
+    const struct grid_point *kept = &t->grid->points[winner != GRID_NONE ? winner : t->center];
+    const struct ranking_row row = t->rows[span->low - t->grid->points];
+    const double percent = -ranking_compare(kept, span->low, span->metric).change.value;
     char words[UTIL_UNITS_SIZE];
 
-    util_shown(text, grid_axis_title(&grid->axes[axis]));
+    util_text_add(text, percent >= 1 ? ", but stays at " : ", but no value is better than ");
+    util_shown(text, grid_value(axis, kept->values[span->axis], words));
+    if (percent >= 1) {
+        util_text_add(text, ". Against that, ");
+        util_shown(text, grid_value(axis, span->low->values[span->axis], words));
+        util_text_format(text, " cuts the %s by %.0f%%, but ", name, percent);
+        if (choice_rules_out(row.step)) {
+            ranking_describe_reason(span->low, row, text);
+        } else {
+            util_text_add(text, "is not clearly better overall");
+        }
+    }
+}
+
+// The next sentence names only the values that the best row changes.
+static void describe_largest_setting(const struct ranking *t, const struct span *span,
+                                     const char *name, struct util_text *text)
+{
+    const struct grid *grid = t->grid;
+
+    util_shown(text, grid_axis_title(&grid->axes[span->axis]));
     util_text_add(text, " has the largest effect");
-    if (t->center != grid->fixed && value == grid->points[grid->fixed].values[axis]) {
-        util_text_add(text, ", but no value is better than ");
-        util_shown(text, grid_value(&grid->axes[axis], value, words));
+    if (t->center != grid->fixed && grid->points[t->center].values[span->axis] ==
+                                        grid->points[grid->fixed].values[span->axis]) {
+        describe_kept_value(t, span, name, text);
     }
     util_text_add(text, ". ");
 }
@@ -237,7 +261,8 @@ void selection_describe_effect(const struct selection *selection, struct util_te
     // The ends of a setting's range say little. Its best value is compared with the current one.
     if (!axis->is_condition && span.grid->fixed != GRID_NONE) {
         if (is_largest) {
-            describe_largest_setting(&selection->rankings[selection->shown], span.axis, text);
+            describe_largest_setting(&selection->rankings[selection->shown], &span, effects[i].name,
+                                     text);
         }
         return;
     }

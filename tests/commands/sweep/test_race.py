@@ -53,6 +53,13 @@ class Race(Case):
         answer = self.result('--minimize=lost-work', codes=(0, 1))
         self.assertEqual({answer[key]['runs'] for key in ('current', 'balanced')}, {40})
 
+    def test_equal_values_have_equal_durations_without_a_fault(self) -> None:
+        screen = self.sweep('job.yaml', '--vary=execution.batch.speculative.'
+                                        'block-slow-node-duration=30min')
+        rows = re.findall(r'(?m)^ *\d+ min\b.*? \d+/(\d+) .* ([\d.]+) +[\d.]+$', screen)
+        self.assertEqual({runs for runs, _ in rows}, {'40', '200'}, screen)
+        self.assertEqual(len({duration for _, duration in rows}), 1, screen)
+
     def test_the_dry_run_gives_the_least_and_the_most_runs(self) -> None:
         least, most = self.planned(*VARY)
         self.assertEqual(most - least, 4 * 160)
