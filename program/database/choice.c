@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "database/definition.h"
+#include "database/parts.h"
 #include "database/query.h"
 
 #define KEY_PREFIX_MIN 4u // of a sweep's key, so that a short name is no key by chance
@@ -64,6 +65,15 @@ static int look(struct database *database, const char *sweep, struct candidates 
     return database_statement_release(&s);
 }
 
+static bool has_fleet(struct database *database)
+{
+    int64_t n = 0;
+
+    return database_number(database, "SELECT count(*) FROM sqlite_schema WHERE name = 'fleet'",
+                           &n) == SQLITE_OK &&
+           n > 0;
+}
+
 static void refuse(struct database *database, const char *sweep, const struct candidates *found,
                    struct util_text *list)
 {
@@ -73,7 +83,12 @@ static void refuse(struct database *database, const char *sweep, const struct ca
     if (!database_has_its_log(database)) {
         return;
     }
-    if (found->n_single + found->n_sweeps == 0) {
+    if (found->n_single + found->n_sweeps == 0 && has_fleet(database)) {
+        util_text_format(message,
+                         "%s: the database has the results of recoup advise --jobs, but no sweep; "
+                         "repeat that command to see them, or query the table fleet_job",
+                         path);
+    } else if (found->n_single + found->n_sweeps == 0) {
         util_text_format(message,
                          "%s: the database is empty; add results with recoup sweep or recoup "
                          "run --db",

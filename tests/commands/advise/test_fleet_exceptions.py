@@ -46,6 +46,8 @@ class Exceptions(workspace.Workspace):
         screen = self.recoup(*FLEET)
         self.assertIn('high-availability.storageDir', screen)
         self.assertNotIn('Skipped', screen)
+        self.recoup('recommend', 'jobs.db', codes=(2,))
+        self.assertIn('results of recoup advise --jobs', self.errors)
 
     def assert_exception_gets_its_own_advice(self, name):
         answer = self.json(*FLEET)
