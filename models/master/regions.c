@@ -127,21 +127,23 @@ static void visit_producers(struct model_world *w, uint32_t edge, uint32_t index
     const struct model_world_stage *producer = &w->stages[spec->producer];
     uint32_t first = 0;
     uint32_t count = producer->parallelism;
-    bool is_given_up = false;
+    const bool are_given_up = !is_pointwise && count > 0 && shuffle_is_given_up(w, edge, 0, false);
 
     if (is_pointwise) {
         recoup_pointwise_producers(count, w->stages[spec->consumer].parallelism, index, &first,
                                    &count);
     }
     for (uint32_t i = first; i < first + count; i++) {
-        const bool is_finished =
-            w->subtasks[producer->gid_first + i].state == MODEL_SUBTASK_FINISHED;
+        const uint32_t gid = producer->gid_first + i;
 
-        if (i == first || is_pointwise) {
-            is_given_up = shuffle_is_given_up(w, edge, i, is_pointwise);
+        // Most pointwise consumers are reached through their producer.
+        if (w->regions.list[gid].is_visited) {
+            continue;
         }
-        if ((is_finished && is_given_up) || !is_tracked(w, spec->producer, i)) {
-            visit(w, producer->gid_first + i, RECOUP_RESET_PARTITION_MISSING);
+        if ((w->subtasks[gid].state == MODEL_SUBTASK_FINISHED &&
+             (is_pointwise ? shuffle_is_given_up(w, edge, i, true) : are_given_up)) ||
+            !is_tracked(w, spec->producer, i)) {
+            visit(w, gid, RECOUP_RESET_PARTITION_MISSING);
         }
     }
 }
@@ -162,6 +164,45 @@ static void visit_consumers(struct model_world *w, uint32_t edge, uint32_t index
     }
 }
 
+// Returns whether a pointwise edge can lead elsewhere from the stage's other subtasks.
+static bool visit_neighbours(struct model_world *w, const struct model_world_stage *stage,
+                             uint32_t index)
+{
+    bool has_pointwise = false;
+
+    for (uint32_t e = 0; e < stage->n_in_edges; e++) {
+        const uint32_t edge = stage->in_edges[e];
+
+        if (cross(w, edge, CROSSED_UP)) {
+            visit_producers(w, edge, index, false);
+        }
+        if (w->edges[edge].exchange == RECOUP_POINTWISE || w->shuffle.is_also_pointwise[edge]) {
+            visit_producers(w, edge, index, true);
+            has_pointwise = true;
+        }
+    }
+    for (uint32_t e = 0; e < stage->n_out_edges; e++) {
+        const uint32_t edge = stage->out_edges[e];
+        const bool is_pointwise = w->edges[edge].exchange == RECOUP_POINTWISE;
+
+        if (cross(w, edge, CROSSED_DOWN) || is_pointwise) {
+            visit_consumers(w, edge, index);
+        }
+        has_pointwise |= is_pointwise;
+    }
+    return has_pointwise;
+}
+
+// Returns the position of the last visited subtask that follows `at` within the same stage.
+static uint32_t last_of_stage(const struct model_regions *r, uint32_t at,
+                              const struct model_world_stage *stage)
+{
+    while (at + 1 < r->n_visited && r->visited[at + 1] - stage->gid_first < stage->parallelism) {
+        at++;
+    }
+    return at;
+}
+
 // The search also passes through subtasks that have not started, to their other producers.
 static void search(struct model_world *w)
 {
@@ -169,22 +210,8 @@ static void search(struct model_world *w)
         const uint32_t gid = w->regions.visited[at];
         const struct model_world_stage *stage = &w->stages[world_stage_of(w, gid)];
 
-        for (uint32_t e = 0; e < stage->n_in_edges; e++) {
-            const uint32_t edge = stage->in_edges[e];
-
-            if (cross(w, edge, CROSSED_UP)) {
-                visit_producers(w, edge, gid - stage->gid_first, false);
-            }
-            if (w->edges[edge].exchange == RECOUP_POINTWISE || w->shuffle.is_also_pointwise[edge]) {
-                visit_producers(w, edge, gid - stage->gid_first, true);
-            }
-        }
-        for (uint32_t e = 0; e < stage->n_out_edges; e++) {
-            const uint32_t edge = stage->out_edges[e];
-
-            if (cross(w, edge, CROSSED_DOWN) || w->edges[edge].exchange == RECOUP_POINTWISE) {
-                visit_consumers(w, edge, gid - stage->gid_first);
-            }
+        if (!visit_neighbours(w, stage, gid - stage->gid_first)) {
+            at = last_of_stage(&w->regions, at, stage);
         }
     }
     memset(w->regions.crossed, 0, w->n_edges);
@@ -230,6 +257,7 @@ static void add_unrestored_stages(struct model_world *w)
             visit_stage(w, stage, RECOUP_RESET_COORDINATOR_UNSUPPORTED);
             invariants_stage_restarts(w, stage);
         }
+        at = last_of_stage(&w->regions, at, &w->stages[stage]);
     }
 }
 
@@ -268,28 +296,38 @@ static void plan(struct model_world *w, uint32_t failed, bool is_global)
         w->error = SIM_ENOMEM;
         return;
     }
-    *restart = (struct restart){.canceled_ns = w->now_ns,
-                                .first = MODEL_NONE,
-                                .n_subtasks = r->n_visited,
-                                .is_global = is_global};
+    const uint32_t number = (uint32_t)sim_chunks_count(&r->restarts);
+    // A lost TaskManager can fail thousands of tasks, each of which takes over the last restart.
+    struct restart next = {.canceled_ns = w->now_ns,
+                           .first = MODEL_NONE,
+                           .n_subtasks = r->n_visited,
+                           .is_global = is_global};
+    uint32_t n_from_last = 0;
+
     for (uint32_t at = 0; at < r->n_visited; at++) {
         const uint32_t gid = r->visited[at];
         struct model_region *region = &r->list[gid];
 
-        if (region->restart != 0) {
-            restart_at(w, region->restart - 1)->n_subtasks--;
-        } else {
+        if (region->restart == 0) {
             cancel(w, gid, failed);
+        } else if (region->restart == number - 1) {
+            n_from_last++;
+        } else {
+            restart_at(w, region->restart - 1)->n_subtasks--;
         }
-        region->restart = (uint32_t)sim_chunks_count(&r->restarts);
+        region->restart = number;
         region->is_visited = false;
-        restart->spares_consumers |= region->reason == RECOUP_RESET_COORDINATOR_UNSUPPORTED;
-        if (region->confirmed_ns > restart->canceled_ns) {
-            restart->canceled_ns = region->confirmed_ns;
+        next.spares_consumers |= region->reason == RECOUP_RESET_COORDINATOR_UNSUPPORTED;
+        if (region->confirmed_ns > next.canceled_ns) {
+            next.canceled_ns = region->confirmed_ns;
         }
-        restart->first = gid < restart->first ? gid : restart->first;
-        restart->end = gid >= restart->end ? gid + 1 : restart->end;
+        next.first = gid < next.first ? gid : next.first;
+        next.end = gid >= next.end ? gid + 1 : next.end;
     }
+    if (n_from_last > 0) {
+        restart_at(w, number - 2)->n_subtasks -= n_from_last;
+    }
+    *restart = next;
     r->n_visited = 0;
     if (failover_may_restart(w)) {
         restart->due_ns = w->now_ns + w->master.restart_delay_ns;
