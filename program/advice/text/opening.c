@@ -108,14 +108,19 @@ static void describe_cause(const struct run_outcomes *outcomes, bool is_wrong,
     }
 }
 
-static bool has_blocker(const struct advice *advice)
+static const struct hazard *find_blocker(const struct advice *advice)
 {
     for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
         if (advice_is_blocking(advice, &advice->risks.findings[i])) {
-            return true;
+            return advice->risks.findings[i].hazard;
         }
     }
-    return false;
+    return NULL;
+}
+
+static bool has_blocker(const struct advice *advice)
+{
+    return find_blocker(advice) != NULL;
 }
 
 static void describe_fewer_failures(const struct advice *advice, enum scenario_failure_type type,
@@ -290,7 +295,11 @@ static void describe_added_output(const struct advice *advice, struct util_text 
 
 static void describe_blocker(const struct advice *advice, struct util_text *text)
 {
-    util_text_add(text, has_blocker(advice) ? "The problem below remains." : "");
+    const struct hazard *rule = find_blocker(advice);
+
+    if (rule != NULL) {
+        util_text_format(text, "The problem below remains: %s (%s).", rule->title, rule->name);
+    }
 }
 
 static void describe_decision(const struct advice *advice, struct util_text *text)
@@ -321,6 +330,21 @@ static bool has_right_choice(const struct advice *advice)
     return false;
 }
 
+// Whether some choice clearly lowers the wrong output of one type, at whatever price.
+static bool has_safer_choice(const struct advice *advice, enum scenario_failure_type type)
+{
+    for (enum advice_row_id id = 0; id <= ADVICE_CURRENT; id++) {
+        const struct advice_row *row = &advice->rows[id];
+
+        if (row->is_measured &&
+            advice_rate_output(advice, &advice->rows[advice->chosen], row, type).state ==
+                CLAIM_BETTER) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void describe_wrong_output(const struct advice *advice, struct util_text *text)
 {
     const enum scenario_failure_type worst =
@@ -337,7 +361,11 @@ static void describe_wrong_output(const struct advice *advice, struct util_text 
 
     advice_describe_largest(advice, advice->chosen, ADVICE_SILENT, verb, text);
     free(verb);
-    util_text_add(text, has_right_choice(advice) ? "" : ", and no fix prevents that");
+    if (!has_right_choice(advice)) {
+        util_text_add(text, has_safer_choice(advice, worst)
+                                ? ", and the fixes against that do harm after other failures"
+                                : ", and no fix prevents that");
+    }
     describe_cause(&advice->effects[worst].recommended.outcomes, true, text);
     util_text_char(text, '.');
 }
@@ -388,9 +416,9 @@ static void describe_trade(const struct advice *advice, struct util_text *text)
 static const struct {
     void (*describe)(const struct advice *advice, struct util_text *text);
     bool has_own_place; // further down, so that it needs no note
-} remains[] = {{describe_added_output, false}, {describe_decision, true},
-               {describe_wrong_output, false}, {describe_failures, false},
-               {describe_blocker, true},       {describe_trade, true}};
+} remains[] = {{describe_added_output, false}, {describe_blocker, true},
+               {describe_decision, true},      {describe_wrong_output, false},
+               {describe_failures, false},     {describe_trade, true}};
 #define REMAINS (sizeof(remains) / sizeof(remains[0]))
 
 // Appends the first such sentence from the index `first` on. Returns its index, or REMAINS.
