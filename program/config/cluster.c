@@ -178,15 +178,19 @@ static void override(struct config_reader *reader, struct config_cluster *cluste
     }
 }
 
-// Of a directory in a script, only the scheme matters. Its path often contains a variable.
+// Of the storage, and of any directory in a script, only the scheme matters. The path often
+// contains a variable.
 static bool is_template(const struct config_block *block, const struct config_setting *setting)
 {
-    const char *variable = strstr(setting->value, "${");
-    const char *scheme = strstr(setting->value, "://");
-    if (variable != NULL && scheme != NULL && scheme < variable && config_block_is_command(block)) {
+    const char *value = setting->value;
+    const char *scheme_end = value + strcspn(value, ":${");
+    const bool has_scheme = util_starts_with(scheme_end, "://");
+
+    if (has_scheme && util_ends_with(setting->key, ".storageDir")) {
         return false;
     }
-    return variable != NULL || strstr(setting->value, "{{") != NULL;
+    return strstr(value, "{{") != NULL ||
+           (strstr(value, "${") != NULL && !(has_scheme && config_block_is_command(block)));
 }
 
 // Whether the value is only a placeholder. Warns if it may matter.

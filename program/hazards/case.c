@@ -12,9 +12,9 @@ static enum util_verdict judge(const struct hazard_finding *finding, bool is_str
     if (is_open && (finding->severity == HAZARD_ERROR || (is_strict && !is_held))) {
         return UTIL_FAIL;
     }
-    return (is_open && finding->hazard->hides_input) || hazard_finding_is_in_doubt(finding)
-               ? UTIL_CANNOT_TELL
-               : UTIL_PASS;
+    const bool lacks_fact = finding->hazard->hides_input || finding->run_doubt != NULL;
+    return (is_open && lacks_fact) || hazard_finding_is_in_doubt(finding) ? UTIL_CANNOT_TELL
+                                                                          : UTIL_PASS;
 }
 
 // A scenario that allows any wrong output has accepted every rule that only damages the output.

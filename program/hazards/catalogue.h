@@ -178,6 +178,7 @@ struct hazard_finding {
     // If a fact that the files lack decides whether rows are damaged: the risk, and how to supply
     // that fact. Otherwise "".
     char row_doubt[HAZARD_DOUBT_SIZE];
+    const char *run_doubt; // the same if that fact decides what the runs should simulate; or NULL
     struct hazard_fix fix;
     struct hazard_fix alternative;           // another way; usually empty
     const char *remedy;                      // replaces the hazard's general remedy; or NULL

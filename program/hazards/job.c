@@ -289,6 +289,7 @@ static void describe_sinks(const struct model_config *config, struct hazard_job 
             job->sinks |= connector_bit(scenario_connectors_find(stage->sink_connector));
         }
         add_if(job, JOB_UNKNOWN_SINK, !has_consumer[i] && stage->sink_connector == NULL);
+        add_if(job, JOB_PARTITIONS, stage->n_inputs > 0 || stage->sink_connector == NULL);
         add_if(job, JOB_PUBLISHED_SOURCE,
                stage->is_published && !config->overwrites && shares_splits(stage));
     }

@@ -53,6 +53,7 @@ enum hazard_property {
     JOB_FORBIDS_SPECULATION, // a source fails under it
     JOB_SHARED_OUTPUT,       // its consumers may get different parallelisms from Flink
     JOB_UNSCALED_STAGE,      // an `auto` stage has durations that do not depend on its parallelism
+    JOB_PARTITIONS,          // it has an exchange, or an unknown sink that may need one
     JOB_PROPERTY_COUNT
 };
 

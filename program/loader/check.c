@@ -271,17 +271,10 @@ static void warn_recovery(struct scenario_loader *loader)
     }
 }
 
-// The scheme of a directory that only its host sees, unless it is mounted.
-static bool is_local(const char *uri)
-{
-    return strncmp(uri, "file:", 5) == 0 || uri[strcspn(uri, ":/")] != ':';
-}
-
 static void warn_storage(struct scenario_loader *loader)
 {
     const struct scenario_node *config = scenario_node_find(loader->root, "config");
     const char *directory = loader->draft.storage_dir;
-    bool election = loader->draft.config.ha.kind != MODEL_HA_NONE;
     if (!loader->draft.config.options.recovery_enabled) {
         return;
     }
@@ -289,16 +282,11 @@ static void warn_storage(struct scenario_loader *loader)
     bool is_managed = type != NULL && type->kind == SCENARIO_NODE_SCALAR &&
                       scenario_flink_ha_is_managed(type->text);
     if (directory == NULL && config != NULL && config->cluster != NULL && !is_managed &&
+        !scenario_flink_is_later(config->cluster, "high-availability.storageDir") &&
         loader->draft.config.rejection != MODEL_ROOT_STORAGE_DIR) {
         scenario_warning(loader, config->place,
                          "high-availability.storageDir is missing, so Flink fails every job at its "
                          "start when recovery is on; the simulation assumes that it is set");
-    }
-    if (directory != NULL && is_local(directory) && election &&
-        scenario_node_find(loader->root, "storage") == NULL) {
-        scenario_warning(loader, key_place(loader, "high-availability.storageDir"),
-                         "recovery works only if all JobManagers share this directory; if it is a "
-                         "network mount, set 'storage: nfs'");
     }
 }
 

@@ -137,7 +137,7 @@ class Lint(Case):
 
     def test_unread_input_cannot_be_judged(self):
         for options, code in (({RECOVERY: '${RECOVERY}'}, 4), ({'pipeline.name': '${NAME}'}, 0),
-                              ({'high-availability.storageDir': '${DIRECTORY}'}, 0)):
+                              ({'high-availability.storageDir': 'hdfs://${DIRECTORY}'}, 0)):
             self.given(options=options)
             self.verdict(code, '--config=flink.yaml')
         self.user.write('job.sh', '#!/bin/sh\nsql-client.sh -Dparallelism.default=2 -f job.sql\n')

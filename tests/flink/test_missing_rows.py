@@ -135,7 +135,7 @@ class Sources(Features):
         self.user.run('import', recorded('shapes') / 'archives/pruning-1.20.json', '-o', 'a.yaml')
         known = '--set=job.stages.source-2.source.filter-keeps=10%'
         for options, is_bound in (((), True), ((known,), False)):
-            screen = self.user.run('run', 'a.yaml', *options).stdout
+            screen = self.user.run('run', 'a.yaml', '--set=storage=posix', *options).stdout
             self.assertEqual('are lower bounds' in unwrapped(screen), is_bound)
 
     def test_a_hybrid_source_restarts_the_job(self):
@@ -193,7 +193,7 @@ class PublishedRuns(Case):
     def test_the_fix_that_ran_is_still_the_one_that_lint_accepts(self):
         for job in ('copy', 'distinct', 'merge'):
             for config, loses_rows in (('config', True), (f'{job}-advised', False)):
-                done = self.user.run('lint', ROWS / f'{job}.yaml',
+                done = self.user.run('lint', ROWS / f'{job}.yaml', '--set=storage=posix',
                                      f'--set=config-file={ROWS}/{config}.yaml', codes=(0, 1))
                 self.assertEqual('error FORWARD-EDGE' in done.stderr, loses_rows)
 

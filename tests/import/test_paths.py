@@ -10,6 +10,7 @@ from command import Case, main
 from flink_server import RECORDINGS
 
 ARCHIVE = RECORDINGS['1.20.5']['archive'].encode()
+LOCAL = '--set=storage=posix'  # the recorded cluster had one host
 TABLE = b'stage,index,launch_ms,finish_ms\na,0,0,5000\na,1,0,9000\n'
 
 
@@ -72,11 +73,11 @@ class Paths(Case):
         self.recoup('import', 'job.json')
         for name in ('job.json', 'job.yaml'):
             text = (self.folder / name).read_bytes()
-            results = [json.loads(self.recoup('run', job, '--format', 'json', stdin=text,
+            results = [json.loads(self.recoup('run', job, '--format', 'json', LOCAL, stdin=text,
                                               codes=(0, 1)).stdout) for job in ('-', name)]
             self.assertEqual(*(result['fingerprint'] for result in results))
             self.recoup('advise', '-', '--runs', '2', '--no-tune', stdin=text)
-            self.recoup('sweep', '-', '--vary', 'min-pause=1s', '--runs', '2', stdin=text)
+            self.recoup('sweep', '-', '--vary', 'min-pause=1s', '--runs', '2', LOCAL, stdin=text)
         self.assertIn('sweep.db', self.new_files())
         self.recoup('sweep', '-', '--print-sweep', stdin=ARCHIVE, codes=(2,))
 

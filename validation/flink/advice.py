@@ -65,10 +65,10 @@ class Recoup:
         self.sets = [f'--set={path}={value}' for path, value in setup['set'].items()]
 
     def call(self, *words: object) -> str:
-        """The output of a command. Exit code 1 only reports a bad outcome or a known issue."""
+        """The output of a command. Exit codes 1 and 4 only report a verdict."""
         done = subprocess.run([self.binary, *map(str, words)], cwd=self.folder, text=True,
                               capture_output=True, check=False)
-        if done.returncode not in (0, 1) or not done.stdout:
+        if done.returncode not in (0, 1, 4) or not done.stdout:
             raise SimulationError(f'recoup {" ".join(map(str, words))}: exit code '
                                   f'{done.returncode}\n{done.stderr.strip()}')
         return done.stdout

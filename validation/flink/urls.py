@@ -61,7 +61,7 @@ def call(recoup: pathlib.Path, folder: pathlib.Path, *words: object) -> str:
     """The output of a command whose simulated job may fail."""
     done = subprocess.run([recoup, *map(str, words)], cwd=folder, env=environment(folder),
                           text=True, capture_output=True, check=False)
-    if done.returncode > 1:
+    if done.returncode not in (0, 1, 4):
         raise RuntimeError(f'recoup {words[0]} failed: {done.stderr}')
     return done.stdout
 

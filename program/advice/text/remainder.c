@@ -44,7 +44,7 @@ bool advice_is_blocking(const struct advice *advice, const struct hazard_finding
 {
     // A violated precondition harms every run, although it is only a warning for lint.
     bool is_severe = risk->severity == HAZARD_ERROR || risk->held_by != NULL ||
-                     risk->hazard->rules_out_recovery ||
+                     risk->hazard->rules_out_recovery || risk->run_doubt != NULL ||
                      (risk->hazard->doubt != NULL && !risk->only_warns);
     return is_severe && hazard_finding_is_open(risk) && !is_omitted(advice, risk->hazard) &&
            !is_measured(advice, risk->hazard);

@@ -24,9 +24,9 @@ struct run_findings {             // the texts are lines, and may be empty
 
 // Applies the rules to a scenario. The findings must be released.
 void run_findings_of(const struct scenario *scenario, struct run_findings *findings);
-// Frees the texts. Accepts zeroed findings.
 // Whether the job can repeat rows that its owner has not accepted, which a single run may not show.
 bool run_findings_need_all_failures(const struct scenario *scenario);
+// Frees the texts. Accepts zeroed findings.
 void run_findings_release(struct run_findings *findings);
 
 #endif

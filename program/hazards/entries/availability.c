@@ -564,9 +564,19 @@ static bool local_disk_applies(struct hazard_check *check)
     struct scenario_flink_value directory = hazard_value(check, KEY_STORAGE_DIR);
     const struct scenario_storage_scheme *scheme =
         directory.is_set ? scenario_storage_scheme_of(directory.text) : NULL;
+    const struct scenario *scenario = check->context->scenario;
     hazard_describe(check, KEY_STORAGE_DIR, KEY_STORAGE_DIR " is a local path.");
+    // The runs let every JobManager read that disk, even after the loss of its node.
+    if (scenario != NULL && !hazard_names_storage(scenario)) {
+        check->finding->remedy = "Use shared storage. If every host mounts this path, add "
+                                 "`storage: nfs`. If there is only one host, add `storage: posix`.";
+        check->finding->run_doubt =
+            "the next JobManager may be unable to read the local " KEY_STORAGE_DIR
+            "; add `storage: nfs` for a shared mount, or `storage: posix` for a single host";
+    }
     return scheme != NULL && scheme->kind == MODEL_STORAGE_POSIX &&
-           hazard_ha(check) != MODEL_HA_NONE;
+           hazard_ha(check) != MODEL_HA_NONE &&
+           (scenario == NULL || scenario->config.storage.kind != MODEL_STORAGE_NFS);
 }
 
 static const struct hazard local_disk = {
@@ -576,7 +586,8 @@ static const struct hazard local_disk = {
     .severity = HAZARD_WARNING,
     .title = "the next JobManager may find nothing to recover",
     .description = "A path without a scheme, or with file:, is on the JobManager's host. A "
-                   "JobManager on another host cannot read it.",
+                   "JobManager on another host cannot read it. The runs do not simulate that, so "
+                   "a scenario's verdict is \"cannot tell\" until it has the key `storage`.",
     .evidence = "Flink's documentation.",
     .remedy = "Use shared storage, unless every host mounts this path.",
     .applies = local_disk_applies,

@@ -365,6 +365,16 @@ static bool doubts_statement(struct hazard_check *check)
     return true;
 }
 
+// The scheme of that address decides which storage is simulated, and whether STORE-HANG applies.
+static bool hides_storage(struct hazard_check *check)
+{
+    const struct hazard_context *context = check->context;
+
+    return scenario_flink_is_later(context->config, KEY_STORAGE_DIR) &&
+           !hazard_names_storage(context->scenario) && hazard_recovers(check) &&
+           (context->job.is_known || hazard_decides_parallelism(check));
+}
+
 static bool template_applies(struct hazard_check *check)
 {
     const struct hazard_context *context = check->context;
@@ -373,10 +383,12 @@ static bool template_applies(struct hazard_check *check)
     }
     const char *key = scenario_flink_find_template(context->config);
     struct hazard_check reading = *check; // the rule is about the unknown values
-    // The scheme of that address decides which storage is simulated.
-    if (key == NULL && context->job.is_known && !hazard_states_storage(context->scenario) &&
-        scenario_flink_is_later(context->config, KEY_STORAGE_DIR)) {
+    if (key == NULL && hides_storage(&reading)) {
         key = KEY_STORAGE_DIR;
+        check->finding->remedy = "Pass the rendered file, or write the scheme before the template. "
+                                 "A scenario can also state it, as in `storage: s3`.";
+        check->finding->run_doubt = "the scheme of " KEY_STORAGE_DIR " is unknown; pass its "
+                                    "value, or add a key such as `storage: s3`";
     }
     if (key == NULL || hazard_is_streaming(&reading)) {
         return false;
@@ -396,6 +408,7 @@ static const struct hazard unrendered = {
         "Recoup cannot simulate a job or compute a fix from a template variable, or "
         "from a value that Flink masks as `******`. `lint` then cannot tell, and a "
         "simulation is refused. Addresses, and values that the job does not use, may stay unknown. "
+        "Job recovery needs the scheme of " KEY_STORAGE_DIR ", or the scenario's key `storage`. "
         "A template in a table's name, connector, write mode or transactions is simulated as its "
         "default, and the verdict is \"cannot tell\" until a key of the stage supplies the value. "
         "A statement that a template fills in needs the rendered script.",

@@ -37,6 +37,11 @@ static bool race_applies(struct hazard_check *check)
     return heartbeat_ns > earliest_election_ns(check);
 }
 
+static const char *race_exemption(const struct hazard_job *job)
+{
+    return hazard_job_has(job, JOB_PARTITIONS) ? NULL : "the job has no result partitions";
+}
+
 // The default heartbeat if the current one is longer, otherwise one that fits into the lease.
 static void offer_shorter_heartbeat(struct hazard_check *check, int64_t current_ns,
                                     int64_t margin_ns)
@@ -106,6 +111,7 @@ static const struct hazard race = {
     .is_verified = true,
     .has_policy = true,
     .applies = race_applies,
+    .exemption = race_exemption,
     .fix = race_fix,
 };
 

@@ -10,5 +10,6 @@ config:
   execution.batch.job-recovery.enabled: true
   high-availability.type: zookeeper
   high-availability.storageDir: file:///flink/ha
+storage: posix  # one host
 cluster: {workers: 2, slots: 2, worker-id: 3}  # they are called tm1, tm2
 master: {standby: true, restart: never}

@@ -11,6 +11,7 @@ config:
   restart-strategy.type: fixed-delay
   restart-strategy.fixed-delay.attempts: 100000
   taskmanager.memory.segment-size: 4 kb
+storage: posix  # one host
 cluster: {workers: 4, slots: 4}
 master: {standby: false, restart: 5 s}
 job:

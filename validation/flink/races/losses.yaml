@@ -11,6 +11,7 @@ config:
   restart-strategy.type: fixed-delay
   restart-strategy.fixed-delay.attempts: 100000
   execution.batch.job-recovery.snapshot.min-pause: 500 ms  # from `recoup advise`
+storage: posix  # one host
 cluster: {workers: 3, slots: 3}
 master: {standby: false, restart: 5 s}
 job:

@@ -13,6 +13,7 @@ config:
   cluster.registration.initial-timeout: 10 s
   taskmanager.registration.timeout: 1 d
   restart-strategy.type: exponential-delay
+storage: posix  # one host
 cluster: {workers: 6, slots: 3}
 master: {standby: false, restart: 5 s}
 job:

@@ -13,6 +13,7 @@ config:  # from the archive
   execution.batch.adaptive.auto-parallelism.max-parallelism: 128
   execution.batch.adaptive.auto-parallelism.avg-data-volume-per-task: 10 kb
   taskmanager.load-balance.mode: NONE
+storage: posix  # one host
 cluster:
   workers: 1
   slots: 4

@@ -6,6 +6,7 @@ name: blobs
 about: What does a JobManager crash cost this recorded job?
 profile: flink-1.20
 config-file: 'blobs-config.yaml'
+storage: posix  # one host
 cluster:
   workers: 3
   slots: 2

@@ -6,6 +6,7 @@ name: spend
 about: What does a JobManager crash cost this recorded job?
 profile: flink-2.3
 config-file: 'spend-config.yaml'
+storage: posix  # one host
 cluster:
   workers: 2
   slots: 3
