@@ -91,7 +91,8 @@ static void find_obstacle(const struct hazard_context *context, struct run_findi
                              "no job starts until %s is fixed; see recoup help %s\n",
                              finding->hazard->name, finding->hazard->name);
         } else if (finding->run_doubt != NULL && hazard_finding_is_open(finding)) {
-            util_text_format(obstacle, "%s (%s)\n", finding->run_doubt, finding->hazard->name);
+            util_text_format(&findings->obstacle, "%s (%s)\n", finding->run_doubt,
+                             finding->hazard->name);
         }
     }
     hazard_report_release(&report);
