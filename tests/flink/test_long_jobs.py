@@ -45,7 +45,7 @@ def predict(scenario, run):
     runs = json.loads(recoup(
         'run', scenario, '--config', RECORDS / run['job'] / run['config'], '--set',
         'master.pid-1=false', '--set', 'master.replace=15s', '--set', f'faults=[{faults}]',
-        '--runs', 200, '--format', 'json'))['runs']
+        '--set', 'storage=posix', '--runs', 200, '--format', 'json'))['runs']
     values = {key: sorted(each['metrics'][name] / unit for each in runs)
               for key, (name, unit) in METRICS.items()}
     return {key: {'mean': statistics.mean(each), 'range': (each[10], each[-11])}

@@ -23,14 +23,14 @@ RESTARTS = """  taskmanager.registration.timeout: 1 d
   restart-strategy.type: exponential-delay
   restart-strategy.exponential-delay.initial-backoff: 20 s
 """
-# The readers fill the first TaskManager, so the last one only holds inputs.
+# With the default seed, the lost TaskManager runs no reader, and only holds inputs.
 READERS = HEAD + RESTARTS + """cluster: {workers: 4, slots: 2}
 job:
   stages:
     - {name: scan, parallelism: 8, duration: 10 min, output: 1 gb, source: {connector: filesystem}}
     - {name: load, parallelism: 2, duration: 2 h, inputs: [{from: scan}]}
 """
-LOSS = ('--fault', '{at: 40 min, kill: taskmanager, target: 3}')
+LOSS = ('--fault', '{at: 40 min, kill: taskmanager, target: 1}')
 CRASH = ('--fault', '{at: 40 min, kill: jobmanager}')
 START_MS = 1800000000000
 

@@ -25,7 +25,8 @@ def predict(job, faults, *options):
     done = subprocess.run(
         [os.environ['RECOUP'], 'run', RECORDS / job / f'{job}.yaml', '--config',
          RECORDS / job / 'advised.yaml', '--set', 'master.pid-1=false', '--set',
-         f'faults=[{faults}]', '--runs', '200', '--format', 'json', *options],
+         f'faults=[{faults}]', '--set', 'storage=posix', '--runs', '200', '--format', 'json',
+         *options],
         capture_output=True, text=True, check=False)
     assert done.returncode in (0, 1), done.stderr
     runs = json.loads(done.stdout)['runs']

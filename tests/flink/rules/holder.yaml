@@ -6,7 +6,7 @@ profile: flink-1.20
 preset: standalone-zookeeper
 storage: hdfs
 config: {execution.batch.job-recovery.enabled: true}
-cluster: {workers: 2, slots: 3}
+cluster: {workers: 6, slots: 1}
 job:
   stages:
     - {name: load, parallelism: 6, duration: 20 s, output: 32 mb, source: {connector: filesystem}}
