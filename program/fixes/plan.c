@@ -180,6 +180,7 @@ void proposal_build_plan(const struct proposal *proposal, const struct proposal_
     struct hazard_finding timeouts;
 
     context.job.needs_parallelism = choice->raises_parallelism;
+    context.job.fixed_parallelism = choice->fixed_parallelism;
     context.unsuppressed = choice->ignores_comment ? hazard_find("RECOVERY-OFF") : NULL;
     hazard_report_release(plan);
     add_fixes(proposal, &context, choice, plan);
@@ -268,6 +269,36 @@ static void fit_restart_limit(struct proposal *proposal)
     }
 }
 
+// One parallelism for all stages can leave a long stage with a last wave on a few slots. The
+// neighbouring multiples of the slots have no such wave.
+static void fit_parallelism(struct proposal *proposal)
+{
+    const struct hazard_job *job = &proposal->job->context.job;
+    const uint64_t slots = (uint64_t)job->workers * job->slots;
+
+    proposal->choice.raises_parallelism =
+        slowdown_of(proposal, &proposal->choice) > STATS_SLOWDOWN_MAX;
+    if (slots == 0 || job->auto_parallelism <= slots || hazard_job_has(job, JOB_UNSCALED_STAGE)) {
+        return;
+    }
+    const uint64_t below = job->auto_parallelism / slots * slots;
+    double least = slowdown_of(proposal, &proposal->choice);
+
+    for (uint64_t subtasks = below; least > STATS_SAME_DURATION && subtasks <= below + slots &&
+                                    subtasks <= RECOUP_PARALLELISM_MAX;
+         subtasks += slots) {
+        struct proposal_choice other = proposal->choice;
+
+        other.fixed_parallelism = (uint32_t)subtasks;
+        const double slowdown = slowdown_of(proposal, &other);
+
+        if (slowdown < least - STATS_SAME_DURATION) {
+            proposal->choice = other;
+            least = slowdown;
+        }
+    }
+}
+
 static struct proposal_choice leave_out(struct proposal_choice choice, const struct hazard *hazard)
 {
     if (choice.n_left_out < PROPOSAL_LEFT_OUT_MAX) {
@@ -329,8 +360,7 @@ void proposal_make(struct proposal *proposal, const struct scenario_sweep *sweep
         }
         fit_restart_limit(proposal);
         fit_heap(proposal);
-        proposal->choice.raises_parallelism =
-            slowdown_of(proposal, &proposal->choice) > STATS_SLOWDOWN_MAX;
+        fit_parallelism(proposal);
         leave_out_slow_fixes(proposal);
     }
     proposal_build_plan(proposal, &proposal->choice, &proposal->plan);

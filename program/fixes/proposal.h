@@ -31,6 +31,7 @@ struct proposal_choice {
     bool keeps_restart_strategy; // because a sweep varies one of its options
     bool ignores_comment;        // that suppresses RECOVERY-OFF
     bool raises_parallelism;     // to what the job has in the simulation
+    uint32_t fixed_parallelism;  // as in struct hazard_job
     // The fixes that make the job slower without a failure.
     const struct hazard *left_out[PROPOSAL_LEFT_OUT_MAX];
     uint32_t n_left_out;

@@ -73,6 +73,7 @@ struct hazard_job {
     uint32_t max_parallelism;   // of any stage
     bool has_fixed_parallelism; // a record or the user shows that only `auto` stages are adaptive
     bool needs_parallelism;     // simulated: a lower parallelism.default slows the job down
+    uint32_t fixed_parallelism; // simulated: it is faster than `auto_parallelism`; 0: none is
     uint32_t slots;             // of one TaskManager
     uint64_t properties;        // a bit for each enum hazard_property
     uint64_t sinks;             // a bit for the index of each connector that it writes with

@@ -75,7 +75,7 @@ enum scenario_failure_type advise_find_harm(const struct advise_job *job,
                                             const struct advise_cells *candidate,
                                             bool compares_durations);
 // The largest share by which a cell without a failure is slower than another for any job. It is
-// infinite if runs no longer end.
+// infinite if runs no longer end, or if clearly more of them miss the deadline.
 double advise_slowdown(struct advise_job *job, const struct advise_cell *baseline,
                        const struct advise_cell *candidate);
 

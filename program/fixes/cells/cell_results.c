@@ -119,6 +119,19 @@ enum scenario_failure_type advise_find_harm(const struct advise_job *job,
     return SCENARIO_FAILURE_COUNT;
 }
 
+// The share of the runs that would miss the deadline even without a failure.
+static double late_share(const struct advise_job *job, const struct database_runs *runs)
+{
+    const int64_t deadline_ns = job->input.deadline_ns;
+    uint32_t n_late = 0;
+
+    for (const struct run_observation *run = runs->runs; run < runs->runs + runs->n; run++) {
+        n_late += deadline_ns > 0 && run->has_cost[RUN_COST_FAULTLESS] &&
+                  run->costs[RUN_COST_FAULTLESS] > deadline_ns;
+    }
+    return runs->n > 0 ? (double)n_late / (double)runs->n : 0;
+}
+
 double advise_slowdown(struct advise_job *job, const struct advise_cell *baseline,
                        const struct advise_cell *candidate)
 {
@@ -132,6 +145,10 @@ double advise_slowdown(struct advise_job *job, const struct advise_cell *baselin
 
         if (after.outcomes.runs == before.outcomes.runs &&
             after.costs[RUN_COST_FAULTLESS].n < before.costs[RUN_COST_FAULTLESS].n) {
+            return HUGE_VAL;
+        }
+        if (late_share(job, advise_cell_runs(candidate, i)) >
+            late_share(job, advise_cell_runs(baseline, i)) + STATS_CLEAR_SHARE) {
             return HUGE_VAL;
         }
         largest = fmax(largest, stats_slowdown(&change));

@@ -69,7 +69,7 @@ static void default_parallelism_fix(struct hazard_check *check)
     struct scenario_flink_value current = default_parallelism(check);
     struct scenario_flink_value maximum = hazard_value(check, KEY_MAX_PARALLELISM);
     const struct hazard_job *job = &check->context->job;
-    int64_t subtasks = job->auto_parallelism;
+    int64_t subtasks = job->fixed_parallelism > 0 ? job->fixed_parallelism : job->auto_parallelism;
     // Without an `auto` stage, Flink may have chosen the parallelism of any stage, up to its bound.
     if (subtasks == 0) {
         int64_t bound = maximum.is_set ? maximum.number : current.number;

@@ -18,6 +18,7 @@ recoup_test(advice.monthly IN release MERGE COST 20 UPDATES PYTHON test_monthly.
 recoup_test(advice.one_plan IN release MERGE COST 20 UPDATES PYTHON test_one_plan.py)
 recoup_test(advice.owners IN release MERGE COST 10 PYTHON test_owners.py)
 recoup_test(advice.processes IN quick release PYTHON test_processes.py)
+recoup_test(advice.parallelism IN release PYTHON test_parallelism.py)
 recoup_test(advice.promises IN release MERGE COST 20 PYTHON test_promises.py)
 recoup_test(advice.recoverable IN release MERGE COST 5 UPDATES PYTHON test_recoverable.py)
 recoup_test(advice.recovery_gain IN release MERGE COST 15 PYTHON test_recovery_gain.py)
