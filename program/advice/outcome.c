@@ -85,10 +85,21 @@ static struct advise_cells simulate_as_alone(struct advice *advice,
     return advise_simulate(&advice->job, &variant, advise_tested_types(&advice->job));
 }
 
+void advice_build_outcome_plan(const struct advice *advice, const struct advice_outcome *outcome,
+                               struct hazard_report *plan)
+{
+    const struct advice_recipe recipe = recipe_of(outcome, outcome->chosen);
+    struct proposal_choice choice = advice->proposal.choice;
+
+    choice.has_fixes = outcome->chosen != ADVICE_CURRENT;
+    choice.withheld = recipe.withheld;
+    choice.lacks_recovery = recipe.lacks_recovery;
+    proposal_build_plan(&advice->proposal, &choice, plan);
+}
+
 void advice_test_outcome(struct advice *advice, const struct advice_outcome *outcome,
                          const bool *accepts_duplicates, bool *adds)
 {
-    const struct advice_recipe recipe = recipe_of(outcome, outcome->chosen);
     const bool has_accepted = advice->job.input.accepts_duplicates;
     struct proposal_choice choice = advice->proposal.choice;
     struct hazard_report current_plan = {0};
@@ -96,10 +107,7 @@ void advice_test_outcome(struct advice *advice, const struct advice_outcome *out
 
     choice.has_fixes = false;
     proposal_build_plan(&advice->proposal, &choice, &current_plan);
-    choice.has_fixes = outcome->chosen != ADVICE_CURRENT;
-    choice.withheld = recipe.withheld;
-    choice.lacks_recovery = recipe.lacks_recovery;
-    proposal_build_plan(&advice->proposal, &choice, &plan);
+    advice_build_outcome_plan(advice, outcome, &plan);
     const struct advise_cells before = simulate_as_alone(advice, &current_plan);
     const struct advise_cells after = simulate_as_alone(advice, &plan);
     const struct advice_output_test test = {&current_plan, &plan, &before, &after,

@@ -21,6 +21,9 @@ void advice_get_outcome(const struct advice *advice, struct advice_outcome *outc
 bool advice_outcome_is_valid(const struct advice_outcome *outcome);
 // Takes the place of advice_decide: measures the rows of an outcome, and adopts its choice.
 void advice_adopt_outcome(struct advice *advice, const struct advice_outcome *outcome);
+// Builds the chosen options of an outcome from the advice's proposal, without any run.
+void advice_build_outcome_plan(const struct advice *advice, const struct advice_outcome *outcome,
+                               struct hazard_report *plan);
 // Sets `adds[job]` for each job of a fleet to which the chosen options of an outcome add wrong
 // output, in as many runs as a job gets alone. Both arrays are by job.
 void advice_test_outcome(struct advice *advice, const struct advice_outcome *outcome,

@@ -26,6 +26,15 @@ job:
 """
 ICEBERG = ('    - {name: commit, parallelism: 1, duration: 5 s, sink: iceberg-overwrite,\n'
            '       inputs: [write]}\n')
+ADAPTIVE = """version: 1
+name: job
+profile: flink-1.20
+cluster: {{workers: 2, slots: 2}}
+job:
+  stages:
+    - {{name: read, parallelism: 6, duration: 5 min, output: 1 gb}}
+    - {{name: join, parallelism: auto, recorded-parallelism: {}, duration: {} min, inputs: [read]}}
+"""
 FLEET = 'advise', '--jobs', 'jobs', '--config', 'flink.yaml'
 
 
@@ -116,6 +125,40 @@ class Exceptions(workspace.Workspace):
                 for job in answer['jobs']:
                     self.assertLessEqual(job['crash_with_lines']['wrong_output'],
                                          job['crash_today']['wrong_output'], job)
+
+    def assert_figures_assume_the_listed_options(self, cluster):
+        self.configure(cluster)
+        answer = self.json(*FLEET)
+        exceptions = {job['job']: {line['key']: line['value'] for line in job['lines']
+                                   if not line['needs_own_cluster']}
+                      for job in answer['exceptions']}
+        for job in answer['jobs']:
+            options = options_of(answer) | exceptions.get(job['job'], {})
+            self.configure(cluster | {key: value for key, value in options.items()
+                                      if value is not None})
+            alone = self.json('run', f'jobs/{job["job"]}', '--config', 'flink.yaml', '--failure',
+                              'crash', '--runs', str(answer['runs']))
+            for name in 'lost_work_ns', 'effective_delay_ns', 'faultless_makespan_ns':
+                self.assertAlmostEqual(job['crash_with_lines'][name],
+                                       alone['summary']['metrics'][name]['mean'], delta=1,
+                                       msg=(job['job'], name))
+        return options_of(answer), exceptions
+
+    def test_each_job_has_the_figures_of_its_listed_options(self):
+        (self.folder / 'jobs').mkdir()
+        for target in 'kubernetes-application', 'remote':
+            for common, rare in (6, 4), (4, 6):
+                with self.subTest(target=target, common=common, rare=rare):
+                    for name, parallelism, minutes in (('a', common, 6), ('b', common, 7),
+                                                       ('c', rare, 30)):
+                        self.write(f'jobs/{name}.yaml', ADAPTIVE.format(parallelism, minutes))
+                    shared, exceptions = self.assert_figures_assume_the_listed_options(
+                        CLUSTER | {RECOVERY: 'false', 'execution.target': target,
+                                   'execution.runtime-mode': 'batch',
+                                   'high-availability.storageDir': 's3://flink/ha'})
+                    self.assertEqual(shared[RECOVERY], 'true')
+                    self.assertEqual(shared['parallelism.default'], str(common))
+                    self.assertEqual(exceptions, {'c.yaml': {'parallelism.default': str(rare)}})
 
 
 if __name__ == '__main__':

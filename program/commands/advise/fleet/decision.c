@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "hazards/check.h"
+#include "hazards/keys.h"
 #include "loader/flink_keys.h"
 #include "util/allocate.h"
 #include "util/names.h"
@@ -193,27 +194,84 @@ bool fleet_decision_is_more_cautious(const struct fleet_decision *a, const struc
     return a->kind != b->kind ? a->kind > b->kind : count_withheld(a) > count_withheld(b);
 }
 
-static bool sets_key(const struct fleet_decision *decision, const char *key)
+// Returns NULL if the decision does not set the option.
+static const char *value_of(const struct fleet_decision *decision, const char *key)
 {
     for (uint32_t i = 0; i < decision->n_options; i++) {
         if (strcmp(decision->options[i].key, key) == 0) {
-            return true;
+            return decision->options[i].value;
+        }
+    }
+    return NULL;
+}
+
+uint32_t fleet_decision_parallelism(const struct fleet_decision *decision)
+{
+    const char *value = value_of(decision, SCENARIO_SQL_PARALLELISM_KEY);
+
+    value = value != NULL ? value : value_of(decision, KEY_DEFAULT_PARALLELISM);
+    return value != NULL ? (uint32_t)strtoul(value, NULL, 10) : 0;
+}
+
+// A longer timeout also suits a short job, but another job's parallelism can slow every run.
+static bool is_own_choice(const struct fleet_decision *decision, const char *key)
+{
+    return (strcmp(key, KEY_DEFAULT_PARALLELISM) == 0 ||
+            strcmp(key, SCENARIO_SQL_PARALLELISM_KEY) == 0) &&
+           (value_of(decision, KEY_AUTO_PARALLELISM) != NULL ||
+            fleet_decision_parallelism(decision) > 0);
+}
+
+void fleet_decision_adapt_plan(const struct fleet_decision *decision,
+                               const struct hazard_report *shared, struct hazard_report *plan)
+{
+    for (uint32_t i = 0; i < shared->n_findings; i++) {
+        hazard_report_add(plan, &shared->findings[i]);
+        struct hazard_fix *fix = &plan->findings[i].fix;
+        uint32_t n = 0;
+
+        for (uint32_t k = 0; k < fix->n_options; k++) {
+            struct hazard_option option = fix->options[k];
+
+            if (is_own_choice(decision, option.key)) {
+                const char *own = value_of(decision, option.key);
+
+                if (own == NULL) {
+                    continue;
+                }
+                (void)snprintf(option.value, sizeof(option.value), "%s", own);
+            }
+            fix->options[n++] = option;
+        }
+        fix->n_options = n;
+    }
+}
+
+// The shared values were fitted to all jobs of their kind. A decision hides the JVM's options.
+static bool is_covered(const struct fleet_option *own, const struct hazard_option *const *shared,
+                       uint32_t n_shared, bool takes_any_value)
+{
+    for (uint32_t i = 0; i < n_shared; i++) {
+        if (strcmp(shared[i]->key, own->key) == 0) {
+            return takes_any_value || strcmp(shared[i]->value, own->value) == 0 ||
+                   (scenario_flink_has_xrs(own->value) && scenario_flink_has_xrs(shared[i]->value));
         }
     }
     return false;
 }
 
-// The shared values were fitted to all jobs of their kind. A decision hides the JVM's options.
-static bool is_covered(const struct fleet_option *own, const struct hazard_option *const *shared,
-                       uint32_t n_shared, bool takes_plan)
+bool fleet_decision_fits_plan(const struct fleet_decision *decision,
+                              const struct hazard_report *plan)
 {
-    for (uint32_t i = 0; i < n_shared; i++) {
-        if (strcmp(shared[i]->key, own->key) == 0) {
-            return takes_plan || strcmp(shared[i]->value, own->value) == 0 ||
-                   (scenario_flink_has_xrs(own->value) && scenario_flink_has_xrs(shared[i]->value));
-        }
+    uint32_t n_shared;
+    const struct hazard_option **options = list_options(plan, &n_shared);
+    bool fits = true;
+
+    for (uint32_t i = 0; fits && i < decision->n_options; i++) {
+        fits = is_covered(&decision->options[i], options, n_shared, true);
     }
-    return false;
+    free((void *)options);
+    return fits;
 }
 
 struct fleet_difference *fleet_decision_compare(const struct fleet_decision *decision,
@@ -228,12 +286,13 @@ struct fleet_difference *fleet_decision_compare(const struct fleet_decision *dec
     *n = 0;
     for (const struct fleet_option *own = decision->options;
          own < decision->options + decision->n_options; own++) {
-        if (!is_covered(own, options, n_shared, takes_plan)) {
+        if (!is_covered(own, options, n_shared, takes_plan && !is_own_choice(decision, own->key))) {
             differences[(*n)++] = (struct fleet_difference){.key = own->key, .value = own->value};
         }
     }
-    for (uint32_t i = 0; !takes_plan && i < n_shared; i++) {
-        if (!sets_key(decision, options[i]->key)) {
+    for (uint32_t i = 0; i < n_shared; i++) {
+        if ((!takes_plan || is_own_choice(decision, options[i]->key)) &&
+            value_of(decision, options[i]->key) == NULL) {
             differences[(*n)++] = (struct fleet_difference){.key = options[i]->key};
         }
     }

@@ -51,9 +51,17 @@ bool fleet_decisions_agree(const struct fleet_decision *a, const struct fleet_de
 // Whether a decision leaves out more fixes than another.
 bool fleet_decision_is_more_cautious(const struct fleet_decision *a,
                                      const struct fleet_decision *b);
+// Returns the default parallelism that a decision sets, or 0.
+uint32_t fleet_decision_parallelism(const struct fleet_decision *decision);
+// Copies a shared plan into an empty one, with the job's own default parallelism.
+void fleet_decision_adapt_plan(const struct fleet_decision *decision,
+                               const struct hazard_report *shared, struct hazard_report *plan);
+// Whether a shared plan sets every option that a decision sets, with any value.
+bool fleet_decision_fits_plan(const struct fleet_decision *decision,
+                              const struct hazard_report *plan);
 // Returns the differences from a shared plan, and their number in `n`. If the job takes that plan,
-// they are only the options that it lacks. They point into the arguments. The caller frees the
-// array.
+// they are only its default parallelism and the options that the plan lacks. They point into the
+// arguments. The caller frees the array.
 struct fleet_difference *fleet_decision_compare(const struct fleet_decision *decision,
                                                 const struct hazard_report *plan, bool takes_plan,
                                                 uint32_t *n);

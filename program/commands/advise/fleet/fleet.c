@@ -199,6 +199,32 @@ static void release_advice(struct fleet *fleet)
     fleet->histories = NULL;
 }
 
+// Of the jobs that take the shared options; the larger one in a tie. Returns 0 if none sets one.
+static uint32_t find_common_parallelism(const struct fleet *fleet)
+{
+    struct count {
+        uint32_t parallelism, n_jobs;
+    } *counts = util_calloc(fleet->n_jobs, sizeof(*counts)), best = {0};
+
+    for (const struct fleet_job *job = fleet->jobs; job < fleet->jobs + fleet->n_jobs; job++) {
+        const uint32_t own = job->takes_shared ? fleet_decision_parallelism(job->decision) : 0;
+        struct count *count = counts;
+
+        if (own == 0) {
+            continue;
+        }
+        while (count->n_jobs > 0 && count->parallelism != own) {
+            count++;
+        }
+        *count = (struct count){own, count->n_jobs + 1};
+        if (count->n_jobs != best.n_jobs ? count->n_jobs > best.n_jobs : own > best.parallelism) {
+            best = *count;
+        }
+    }
+    free(counts);
+    return best.parallelism;
+}
+
 // Gives the advice the merged properties of the jobs that share its options. One of them supplies
 // what the configuration leaves open, such as the storage, and is returned. Returns NULL without a
 // job or after an error.
@@ -221,6 +247,11 @@ static const struct fleet_job *open_jobs(struct fleet *fleet)
     if (example == NULL || fleet->advice.job.status != ADVISE_OK) {
         return NULL;
     }
+    // Each job keeps its own parallelism, so the most common one leaves the fewest exceptions.
+    const uint32_t parallelism = find_common_parallelism(fleet);
+    if (all.auto_parallelism > 0 && parallelism > 0) {
+        all.auto_parallelism = parallelism;
+    }
     release_advice(fleet);
     enum advise_status status = fleet_job_open(fleet, example, &fleet->example, &fleet->advice.job);
     fleet->advice.job.context.job = all;
@@ -234,6 +265,26 @@ static const struct fleet_job *open_jobs(struct fleet *fleet)
     fleet->advice.job.fleet = (struct advise_fleet){
         fleet->n_jobs, has_own_faults, fleet_pass_simulate, fleet, fleet->histories, name_job};
     return status == ADVISE_OK ? example : NULL;
+}
+
+// The plan for many jobs can lack a fix that one of them gets alone. No rule has judged that plan
+// with the fix added, so the job keeps all options of its own advice.
+static void exempt_unserved_jobs(struct fleet *fleet, const struct advice_outcome *outcome)
+{
+    struct hazard_report plan = {0};
+    bool has_exempted = false;
+
+    advice_build_outcome_plan(&fleet->advice, outcome, &plan);
+    for (struct fleet_job *job = fleet->jobs; job < fleet->jobs + fleet->n_jobs; job++) {
+        if (job->takes_shared && !fleet_decision_fits_plan(job->decision, &plan)) {
+            job->takes_shared = false;
+            has_exempted = true;
+        }
+    }
+    if (has_exempted) {
+        advise_cells_release(&fleet->advice.job);
+    }
+    hazard_report_release(&plan);
 }
 
 // The shared options have the timeouts of the longest job, and the fixes that any job needs. A job
@@ -291,6 +342,7 @@ static bool find_outcome(struct fleet *fleet, struct advice_outcome *outcome)
         }
         advice_propose(&fleet->advice);
         *outcome = example->decision->outcome;
+        exempt_unserved_jobs(fleet, outcome);
         is_settled = !exempt_harmed_jobs(fleet, example) || !is_session;
     }
     if (!is_settled) {

@@ -36,8 +36,10 @@ void fleet_work_simulate(const struct fleet *fleet, uint32_t index,
 // A job that does not take the shared options gets those of its own advice, in place of the
 // fixes of a variant. Returns the id of that advice, and takes the fixes out; otherwise 0. On a
 // session cluster the fixes stay, and the job only adds those that it can set for itself.
+// Fixes that stay are copied into `plan` with the job's own default parallelism. That starts
+// zeroed, must outlive the variant, and is to be released.
 int64_t fleet_adapt_variant(const struct fleet *fleet, const struct fleet_job *job,
-                            struct advise_variant *variant);
+                            struct advise_variant *variant, struct hazard_report *plan);
 
 // Copies the first of the errors about the job at `path`, without that path.
 void fleet_take_message(char message[FLEET_MESSAGE_SIZE], const char *path,

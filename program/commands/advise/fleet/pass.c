@@ -89,7 +89,8 @@ static struct database_runs *read_cell(const struct pass *pass, const struct fle
 {
     struct fleet *fleet = pass->fleet;
     struct advise_variant variant = *pass->request->variant;
-    const int64_t decision_id = fleet_adapt_variant(fleet, job, &variant);
+    struct hazard_report plan = {0};
+    const int64_t decision_id = fleet_adapt_variant(fleet, job, &variant, &plan);
 
     cell.key = advise_variant_key(&fleet->advice.job, &variant);
     struct database_runs *runs = database_cell_read(
@@ -97,6 +98,7 @@ static struct database_runs *read_cell(const struct pass *pass, const struct fle
         cell.is_sequence ? UINT32_MAX : cell.runs);
 
     free(cell.key);
+    hazard_report_release(&plan);
     if (runs != NULL && !cell.is_sequence && runs->n < cell.runs) {
         free(runs);
         return NULL;

@@ -296,16 +296,20 @@ void fleet_work_decide(const struct fleet *fleet, const struct fleet_job *job,
 }
 
 int64_t fleet_adapt_variant(const struct fleet *fleet, const struct fleet_job *job,
-                            struct advise_variant *variant)
+                            struct advise_variant *variant, struct hazard_report *plan)
 {
-    if (job->takes_shared || variant->plan == NULL || variant->plan->n_findings == 0) {
+    if (variant->plan == NULL || variant->plan->n_findings == 0) {
         return 0;
     }
-    if (fleet->mode != CONFIG_MODE_SESSION) {
+    if (job->takes_shared || fleet->mode == CONFIG_MODE_SESSION) {
+        fleet_decision_adapt_plan(job->decision, variant->plan, plan);
+        variant->plan = plan;
+    } else {
         variant->plan = NULL;
         variant->omitted = NULL;
     }
-    return fleet_store_decision_id(&fleet->store, &fleet->options.input, job);
+    return job->takes_shared ? 0
+                             : fleet_store_decision_id(&fleet->store, &fleet->options.input, job);
 }
 
 void fleet_work_simulate(const struct fleet *fleet, uint32_t index,
@@ -313,7 +317,8 @@ void fleet_work_simulate(const struct fleet *fleet, uint32_t index,
 {
     const struct fleet_job *job = &fleet->jobs[index];
     struct advise_variant variant = *request->variant;
-    const int64_t decision_id = fleet_adapt_variant(fleet, job, &variant);
+    struct hazard_report plan = {0};
+    const int64_t decision_id = fleet_adapt_variant(fleet, job, &variant, &plan);
     struct fleet_source source = {0};
     struct advise_job opened;
     unsigned types = 0;
@@ -333,5 +338,6 @@ void fleet_work_simulate(const struct fleet *fleet, uint32_t index,
         add_cells(fleet, job, decision_id, &opened, reply);
     }
     advise_job_release(&opened);
+    hazard_report_release(&plan);
     fleet_source_release(&source);
 }
