@@ -64,6 +64,23 @@ static void parallelism_cost(struct hazard_check *check, struct scenario_flink_v
                 subtasks, growth);
 }
 
+// The operator turns the parallelism into TaskManagers, but the runs have those of the scenario. A
+// larger cluster would not give the simulated figures, and would contradict `cluster.workers`.
+static int64_t fit_to_cluster(struct hazard_check *check, struct scenario_flink_value current,
+                              int64_t subtasks)
+{
+    const int64_t slots = operator_slots(check, current.setting);
+    const int64_t all_slots = slots * check->context->job.workers;
+    if (all_slots == 0) {
+        return subtasks;
+    }
+    // Replicas give only multiples of the slots, and those that match the scenario must stay.
+    if (current.setting != NULL && current.setting->field_unit > 0) {
+        subtasks = current.number == all_slots ? all_slots : (subtasks + slots - 1) / slots * slots;
+    }
+    return subtasks < all_slots ? subtasks : all_slots;
+}
+
 static void default_parallelism_fix(struct hazard_check *check)
 {
     struct scenario_flink_value current = default_parallelism(check);
@@ -76,7 +93,7 @@ static void default_parallelism_fix(struct hazard_check *check)
         subtasks = bound > 0 && bound < job->max_parallelism ? bound : job->max_parallelism;
     }
     char text[24];
-    subtasks = subtasks != 0 ? subtasks : maximum.number;
+    subtasks = fit_to_cluster(check, current, subtasks != 0 ? subtasks : maximum.number);
     // Flink's distribution sets 1, so that value is not a decision. Nor is any value while
     // max-parallelism is set, because auto-parallelism then ignores it.
     bool is_too_low = maximum.is_set || job->needs_parallelism;

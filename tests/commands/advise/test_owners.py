@@ -21,6 +21,14 @@ SLOTS = 'taskmanager.numberOfTaskSlots'
 CHECKPOINTS = {'execution.checkpointing.interval': '5 min', 'execution.runtime-mode': 'BATCH'}
 KUBERNETES = {'high-availability.type': 'kubernetes', STORAGE: 'hdfs://nn/ha'}
 ON_S3 = {**GOOD, STORAGE: 's3://b/ha', BOUND: '12', SLOTS: '2'}
+ADAPTIVE = """version: 1
+name: job
+cluster: {workers: 3, slots: 2}
+job:
+  stages:
+    - {name: read, parallelism: 6, duration: 5 min, output: 1 gb}
+    - {name: join, parallelism: auto, recorded-parallelism: 12, duration: 5 min, inputs: [read]}
+"""
 
 
 class Invented(WriteCase):
@@ -224,6 +232,21 @@ class Size(WriteCase):
             self.put('flink.yaml', manifest(ON_S3, fields))
             self.assertIn('12 subtasks, on 6 TaskManagers instead of 2.',
                           unwrapped(self.write('flink.yaml').stdout.replace('#', '')))
+
+    def test_the_written_cluster_is_the_simulated_one(self):
+        self.put('job.yaml', ADAPTIVE)
+        # The job has 3 TaskManagers with 2 slots each, and would use 12 subtasks.
+        for fields, expected in (('  taskManager: {replicas: 3}\n' + APPLICATION, 'replicas: 3'),
+                                 ('  taskManager: {replicas: 1}\n' + APPLICATION, 'replicas: 3'),
+                                 ('  mode: standalone\n  job: {parallelism: 3}\n',
+                                  'parallelism: 6')):
+            with self.subTest(fields):
+                self.put('flink.yaml', manifest(ON_S3, fields))
+                self.write('flink.yaml', *ANY_JOB)
+                self.assertIn(f'{AUTO}: "false"', self.read('flink.yaml'))
+                self.assertIn(f'{{{expected}}}', self.read('flink.yaml'))
+                done = self.user.run('run', 'job.yaml', '--config', 'flink.yaml')
+                self.assertNotIn('cluster.workers', done.stderr)
 
 
 if __name__ == '__main__':
