@@ -528,6 +528,10 @@ static void add_history(const struct advice *advice, struct document *document)
     if (!after->outcomes.is_weighted) {
         return;
     }
+    // The options change the job's duration, and thus which starts meet a failure.
+    if (advice->plan.n_findings > 0 && after->outcomes.weighted_hits > 0) {
+        util_text_add(&text, "With the changes, ");
+    }
     run_outcomes_describe_hits(&after->outcomes, &text);
     util_text_char(&text, '.');
     if (has_hits(advice) && advice_opens_with_decision(advice)) {
