@@ -208,6 +208,17 @@ struct config_place {
     uint32_t line; // 0: there is none
 };
 
+// terminationGracePeriodSeconds of the JobManager's pod.
+struct config_grace {
+    enum { // from weak to strong
+        CONFIG_GRACE_UNSET,
+        CONFIG_GRACE_OF_ALL_PODS,
+        CONFIG_GRACE_OF_JOBMANAGER
+    } scope;
+    uint32_t seconds;
+    struct config_place place;
+};
+
 // SQL that a shell script or a job's arguments give to Flink. Recoup does not read it.
 struct config_unread_sql {
     struct config_place place; // of the first statement, or else of what runs it
@@ -353,6 +364,7 @@ struct config {
     bool is_unnamed;     // `name` is "" or was generated
     bool has_default_masters, has_default_workers; // the number is the platform's default
     enum config_namespace process_namespace;
+    struct config_grace grace;
     const struct config_block *blocks;
     const struct config_setting *settings; // in the order in which they count
     uint32_t n_blocks, n_settings;

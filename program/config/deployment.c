@@ -74,6 +74,36 @@ static void process_namespace_read(struct config_reader *reader, struct config *
     }
 }
 
+struct config_grace config_grace_of(const char *text, bool is_for_all_pods,
+                                    struct config_place place)
+{
+    const uint32_t seconds = config_count(text, UINT32_MAX);
+    if (seconds == UINT32_MAX) {
+        return (struct config_grace){0};
+    }
+    return (struct config_grace){
+        is_for_all_pods ? CONFIG_GRACE_OF_ALL_PODS : CONFIG_GRACE_OF_JOBMANAGER, seconds, place};
+}
+
+void config_grace_merge(struct config_grace *under, struct config_grace over)
+{
+    if (over.scope >= under->scope) {
+        *under = over;
+    }
+}
+
+static void grace_read(struct config_reader *reader, struct config *config,
+                       const struct config_document *document, uint32_t owner, bool is_for_all_pods)
+{
+    const uint32_t pod = config_node_field(document, owner, "podTemplate", "spec");
+    const char *text = config_node_text(document, pod, CONFIG_GRACE_KEY);
+    if (text[0] != '\0') {
+        const struct config_place place = {reader->file->path,
+                                           config_node_key_line(document, pod, CONFIG_GRACE_KEY)};
+        config_grace_merge(&config->grace, config_grace_of(text, is_for_all_pods, place));
+    }
+}
+
 static void image_read(struct config_reader *reader, struct config *config,
                        const struct config_document *document, uint32_t map, const char *origin)
 {
@@ -304,7 +334,10 @@ void config_fields_read(struct config_reader *reader, uint32_t cluster, uint32_t
     slot_limit_read(reader, cluster, block, document, spec);
     memory_read(reader, cluster, block, document, spec);
     emr_read(reader, cluster, block, document, spec);
-    arguments_read(reader, &reader->clusters[cluster].config, document, spec);
+    struct config *config = &reader->clusters[cluster].config;
+    arguments_read(reader, config, document, spec);
+    grace_read(reader, config, document, spec, true);
+    grace_read(reader, config, document, config_node_value(document, spec, "jobManager"), false);
 }
 
 bool config_deployment_read(struct config_reader *reader, const struct config_document *document,

@@ -185,6 +185,7 @@ static void merge_pods(struct config *all, const struct config *over)
         all->process_namespace = over->process_namespace;
         all->namespace_place = over->namespace_place;
     }
+    config_grace_merge(&all->grace, over->grace);
 }
 
 struct config config_merge(struct scenario_memory *memory, const struct config *under,
@@ -273,6 +274,7 @@ static struct config part_for(struct scenario_memory *memory, const struct confi
         part.mode = CONFIG_MODE_UNKNOWN;
         part.masters = 0;
         part.process_namespace = CONFIG_NAMESPACE_UNSET;
+        part.grace = (struct config_grace){0};
         part.restart = (struct config_restart){.kind = CONFIG_RESTART_UNKNOWN};
     }
     part.blocks = blocks;

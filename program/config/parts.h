@@ -244,6 +244,12 @@ struct config_restart config_restart_of_pod(const struct config_document *docume
                                             uint32_t object);
 struct config_restart config_restart_of_service(const struct config_document *document,
                                                 uint32_t service);
+#define CONFIG_GRACE_KEY "terminationGracePeriodSeconds"
+// What a value of that key means. Anything but a number, such as a template, leaves it unset.
+struct config_grace config_grace_of(const char *text, bool is_for_all_pods,
+                                    struct config_place place);
+// Lays a grace period over another, as the operator lays jobManager.podTemplate over podTemplate.
+void config_grace_merge(struct config_grace *under, struct config_grace over);
 // What a value of shareProcessNamespace means; `otherwise` for "".
 enum config_namespace config_namespace_of(const char *text, enum config_namespace otherwise);
 // Records a role's workload. If the role already has a different one, the names become unknown.

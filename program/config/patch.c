@@ -43,6 +43,12 @@ static void field_read(struct config_reader *reader, struct config *config, cons
                strstr(path, "/taskManager/") == NULL) {
         config->process_namespace = config_namespace_of(value, CONFIG_NAMESPACE_OWN);
         config->namespace_place = place;
+    } else if (util_ends_with(path, "/podTemplate/spec/" CONFIG_GRACE_KEY) &&
+               strstr(path, "/taskManager/") == NULL) {
+        // A patch that removes the field restores the default of Kubernetes.
+        config_grace_merge(&config->grace,
+                           config_grace_of(value[0] != '\0' ? value : "30",
+                                           strstr(path, "/jobManager/") == NULL, place));
     }
 }
 

@@ -9,6 +9,7 @@
 
 struct process {
     enum config_namespace process_namespace; // of its pod
+    struct config_grace grace;
     struct config_workload workload;
     const char *object_kind; // "" for a service
     const char *name; // of the service or container
@@ -439,6 +440,7 @@ static void follow_master(struct config *config, const struct process *process)
     config->masters = process->replicas + (is_another ? config->masters : 0);
     config->masters_place = config->namespace_place = process->place;
     config->process_namespace = process->process_namespace;
+    config->grace = process->grace;
     config->restart = process->restart;
 }
 
@@ -643,6 +645,8 @@ static void containers_read(struct config_reader *reader, const struct config_do
                                   .restart = config_restart_of_pod(document, object)};
         process.process_namespace = config_namespace_of(
             config_node_text(document, pod, "shareProcessNamespace"), CONFIG_NAMESPACE_UNSET);
+        process.grace = config_grace_of(config_node_text(document, pod, CONFIG_GRACE_KEY), false,
+                                        process.place);
         process_read(reader, document, items[i], &process);
     }
 }

@@ -10,8 +10,6 @@
 #include "loader/vocabulary.h"
 #include "sim/assert.h"
 
-#define GRACE_NS (30 * NS_PER_S)
-
 static const struct scenario_failure_info types[SCENARIO_FAILURE_COUNT] = {
     [SCENARIO_FAILURE_KILLED] = {"killed", "crash", "JobManager crash", "a JobManager crash",
                                  "kill", "master"},
@@ -158,9 +156,10 @@ bool scenario_failure_replaces_override(const struct scenario *scenario)
     return false;
 }
 
-// The type that has this fault, apart from its time; COUNT if there is none.
-static enum scenario_failure_type type_of(const struct model_fault *fault, int64_t pause_ns)
+// The type that has the scenario's first fault, apart from its time; COUNT if there is none.
+static enum scenario_failure_type type_of(const struct scenario *scenario, int64_t pause_ns)
 {
+    const struct model_fault *fault = scenario->config.faults;
     bool is_master = fault->process == MODEL_PROCESS_MASTER;
     bool is_timed = fault->trigger == MODEL_TRIGGER_AT || fault->trigger == MODEL_TRIGGER_AT_SHARE;
     if (!is_timed || fault->target != MODEL_TARGET_RANDOM || fault->loses_power ||
@@ -173,7 +172,8 @@ static enum scenario_failure_type type_of(const struct model_fault *fault, int64
     if (fault->kind == MODEL_FAULT_KILL) {
         return is_master ? SCENARIO_FAILURE_KILLED : SCENARIO_FAILURE_WORKER_LOST;
     }
-    if (is_master && fault->kind == MODEL_FAULT_TERMINATE && fault->grace_ns == GRACE_NS) {
+    if (is_master && fault->kind == MODEL_FAULT_TERMINATE &&
+        fault->grace_ns == scenario->grace_ns) {
         return fault->drains_node ? SCENARIO_FAILURE_DRAINED : SCENARIO_FAILURE_STOPPED;
     }
     pause_ns = pause_ns > 0 ? pause_ns : SCENARIO_ASSUMED_PAUSE_NS;
@@ -193,7 +193,7 @@ bool scenario_failure_changes(const struct scenario *scenario,
     }
     return n_replaced != 1 || !scenario_failure_replaces(first) || failure->at != NULL ||
            failure->next != NULL || failure->has_grace ||
-           type_of(first, failure->pause_ns) != failure->type ||
+           type_of(scenario, failure->pause_ns) != failure->type ||
            first->trigger != MODEL_TRIGGER_AT_SHARE || first->law.kind != SIM_LAW_UNIFORM ||
            first->law.a != 0 || first->law.b != SIM_LAW_NANO;
 }
@@ -202,7 +202,7 @@ bool scenario_needs_own_failure(const struct scenario *scenario, int64_t pause_n
 {
     const struct model_config *config = &scenario->config;
     return config->n_faults > 1 ||
-           (config->n_faults == 1 && type_of(config->faults, pause_ns) == SCENARIO_FAILURE_COUNT);
+           (config->n_faults == 1 && type_of(scenario, pause_ns) == SCENARIO_FAILURE_COUNT);
 }
 
 bool scenario_has_many_failures(const struct scenario *scenario)
@@ -296,7 +296,8 @@ void scenario_failure_append(const struct scenario *scenario,
                      failure->at != NULL ? failure->at : SCENARIO_FAILURE_RANDOM_TIME,
                      types[failure->type].action, flink_process_name(types[failure->type].process));
     if (failure->type == SCENARIO_FAILURE_STOPPED || failure->type == SCENARIO_FAILURE_DRAINED) {
-        scenario_units_duration_text(failure->has_grace ? failure->grace_ns : GRACE_NS, time);
+        scenario_units_duration_text(failure->has_grace ? failure->grace_ns : scenario->grace_ns,
+                                     time);
         util_text_format(text, ", grace: %s", time);
     }
     if (failure->type == SCENARIO_FAILURE_NODE_LOST || failure->type == SCENARIO_FAILURE_DRAINED) {

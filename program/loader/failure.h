@@ -49,7 +49,7 @@ struct scenario_failure {
     enum scenario_failure_type type;
     bool is_all;      // a sweep runs every type, and `type` is only that of its own condition
     int64_t pause_ns; // of PAUSED; 0: SCENARIO_ASSUMED_PAUSE_NS
-    bool has_grace;   // of STOPPED and DRAINED; otherwise it is 30 s, as on Kubernetes
+    bool has_grace;   // of STOPPED and DRAINED; otherwise it is the scenario's
     int64_t grace_ns;
     const char *at;   // a value of a fault's `at`; NULL: a uniformly distributed time
     const struct scenario_failure *next; // a further failure in the same run, or NULL

@@ -7,6 +7,7 @@
 
 #include "loader/flink/facts.h"
 #include "loader/storage_profiles.h"
+#include "sim/time_units.h"
 
 struct scenario_node *scenario_follow(struct scenario_loader *loader, const char *key,
                                       const char *text, const char *detail, const char *source)
@@ -146,6 +147,32 @@ static void follow_process(struct scenario_loader *loader, const struct config *
                                 : "config-file: shareProcessNamespace");
 }
 
+static void follow_grace(struct scenario_loader *loader, const struct config_grace *grace)
+{
+    const struct scenario_node *stated = find_in_master(loader, "grace");
+    const int64_t grace_ns = grace->seconds * NS_PER_S;
+    int64_t stated_ns = 0;
+    if (grace->scope == CONFIG_GRACE_UNSET) {
+        return;
+    }
+    const char *text = scenario_print(&loader->memory, "%u s", (unsigned)grace->seconds);
+    if (stated != NULL && stated->kind == SCENARIO_NODE_SCALAR &&
+        scenario_units_duration(stated->text, &stated_ns) == SCENARIO_UNITS_OK) {
+        merge_master(
+            loader, SCENARIO_FACT_GRACE, "grace",
+            (struct scenario_evidence){
+                .value = text,
+                .clause = scenario_print(&loader->memory,
+                                         "the JobManager's pod has a grace period of %s", text),
+                .place = grace->place,
+                .agrees = stated_ns == grace_ns});
+    }
+    // A manifest that spells out the default describes the same scenario.
+    if (grace_ns != SCENARIO_DEFAULT_GRACE_NS) {
+        follow_master(loader, "grace", text, "config-file: terminationGracePeriodSeconds");
+    }
+}
+
 static void follow_restart(struct scenario_loader *loader, const struct config *cluster)
 {
     const struct config_restart *restart = &cluster->restart;
@@ -245,6 +272,7 @@ void scenario_follow_config(struct scenario_loader *loader, const struct scenari
     if (config != NULL && config->cluster != NULL) {
         loader->draft.standby = config->cluster->masters > 1;
         follow_process(loader, config->cluster);
+        follow_grace(loader, &config->cluster->grace);
         follow_restart(loader, config->cluster);
         follow_timeout(loader, config, SCENARIO_FACT_HEARTBEAT_TIMEOUT, "heartbeat.timeout",
                        "heartbeat-timeout");

@@ -156,6 +156,7 @@ struct scenario_draft {
     bool has_default_bound;            // no option bounds the adaptive parallelism
     int ha_type;                       // high-availability.type, when given
     const char *storage_dir;
+    int64_t grace_ns;    // master.grace, or its default
     uint32_t slot_limit; // 0: none
     uint32_t workers_before_limit; // 0: the slot limit has not changed the cluster
     int restart_kind;

@@ -411,6 +411,11 @@ static const struct scenario_option rows[] = {
      "Whether the JVM is process 1 of its container. With -Xrs it then ignores SIGTERM until the "
      "grace period ends. A manifest sets it, unless it has shareProcessNamespace: true.",
      NULL},
+    {SCENARIO_SECTION_MASTER, "grace", SCENARIO_DURATION, NULL, 0, TIME_MAX, NULL, 0,
+     DRAFT(grace_ns), NONE,
+     "Time from SIGTERM until the JobManager is killed. A manifest sets it with "
+     "terminationGracePeriodSeconds. Otherwise it is 30 s, as on Kubernetes.",
+     NULL},
     {SCENARIO_SECTION_MASTER, "restart", SCENARIO_LAW_OR_NEVER, NULL, 0, 0, NULL,
      SCENARIO_PRESET_ROW | SCENARIO_FLAG, CONFIG(master.restart), CONFIG(master.restart_never),
      "Time from a JobManager's crash to the start of its replacement. Kubernetes adds its back-off "
@@ -780,9 +785,10 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_FAULT, "target", SCENARIO_SPECIAL, "random, each or a TaskManager's index", 0,
      0, "random", 0, NONE, NONE,
      "For TaskManager faults: a random one, each one independently, or the given one.", NULL},
-    {SCENARIO_SECTION_FAULT, "grace", SCENARIO_DURATION, NULL, 0, TIME_MAX, "30 s", 0,
-     MODEL(fault, grace_ns), NONE, "With terminate and drain: time until the process is killed.",
-     "Kubernetes terminationGracePeriodSeconds"},
+    {SCENARIO_SECTION_FAULT, "grace", SCENARIO_DURATION, NULL, 0, TIME_MAX, NULL, 0,
+     MODEL(fault, grace_ns), NONE,
+     "With terminate and drain: time until the process is killed. The default is master.grace.",
+     NULL},
 
     {SCENARIO_SECTION_WHEN, "stage", SCENARIO_TEXT, NULL, 0, 0, NULL, SCENARIO_REQUIRED, NONE, NONE,
      "Name of the stage.", NULL},

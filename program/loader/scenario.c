@@ -98,6 +98,7 @@ void scenario_bind_root(struct scenario_loader *loader)
     if (!scenario_bind_keys(loader, SCENARIO_SECTION_ROOT, root, "")) {
         return;
     }
+    draft->grace_ns = SCENARIO_DEFAULT_GRACE_NS;
     scenario_follow_platform(loader);
     scenario_bind_section(loader, SCENARIO_SECTION_ROOT, root, "", draft);
     record_path(loader, "config-file");
@@ -126,6 +127,7 @@ void scenario_bind_root(struct scenario_loader *loader)
 static void publish(struct scenario_loader *loader)
 {
     struct scenario *scenario = loader->scenario;
+    scenario->grace_ns = loader->draft.grace_ns;
     const struct scenario_node *config = scenario_node_find(loader->root, "config");
     const struct scenario_node *file = scenario_node_find(loader->root, "config-file");
     scenario->cluster = config != NULL ? config->cluster : NULL;

@@ -93,6 +93,8 @@ bool scenario_hides_change(const struct scenario_tried_value *value, const char 
 struct config;
 struct config_sink;
 
+#define SCENARIO_DEFAULT_GRACE_NS INT64_C(30000000000) // as on Kubernetes
+
 struct scenario {
     struct model_config config;
     const char *path;      // as given
@@ -132,6 +134,7 @@ struct scenario {
     const struct config_sink *open_table; // a script's table whose template no key settles; or NULL
     const struct scenario_tried_value *tried_values;
     uint32_t n_tried_values;
+    int64_t grace_ns;             // of a shutdown or drain that states none
     bool has_election_parameters; // `ha` has further keys than `type` or `detect`
     const char *no_recovery;      // why Flink cannot recover this job, as a clause; or NULL
     const char *const *config_paths; // its file and overlays, in order, as they were opened

@@ -130,6 +130,12 @@ def resubmission(draft, _):
     return Pair(section(draft, "job"), "resubmission", "same-id", "new-id", "flink.yaml")
 
 
+def grace(draft, draw):
+    seconds = draw.choice((0, 30, 120))
+    draft.operate(podTemplate={"spec": {"terminationGracePeriodSeconds": seconds}})
+    return Pair(section(draft, "master"), "grace", f"{seconds} s", "1 h", "flink.yaml")
+
+
 def pid_1(draft, _):
     draft.operate(podTemplate={"spec": {"shareProcessNamespace": True}})
     return Pair(section(draft, "master"), "pid-1", False, True, "flink.yaml")
@@ -192,6 +198,7 @@ PAIRS = {
     "storage": [storage],
     "job.resubmission": [resubmission],
     "master.pid-1": [pid_1],
+    "master.grace": [grace],
     "master.restart": [restart_policy("restart")],
     "master.replace": [restart_policy("replace")],
     "master.heartbeat-timeout": [timeout("heartbeat.timeout", "heartbeat-timeout")],

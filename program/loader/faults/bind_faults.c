@@ -570,7 +570,7 @@ static void bind_fault(struct scenario_loader *loader, const struct scenario_nod
     }
     b.fault->nth = 1;
     b.fault->stage = MODEL_NO_STAGE;
-    (void)scenario_units_duration(fault_row("grace")->fallback, &b.fault->grace_ns);
+    b.fault->grace_ns = loader->draft.grace_ns;
     const uint64_t errors = loader->errors_total;
     loader->reads_history = is_recorded(&b);
     set_name(&b, faults, index);

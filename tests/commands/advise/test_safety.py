@@ -155,6 +155,36 @@ class Slots(Safety):
         self.assertIn('BAD-VALUE', self.errors('config.yaml'))
 
 
+class Grace(Safety):
+    JOB = """version: 1
+name: job
+cluster: {workers: 2, slots: 2}
+job:
+  fixed-parallelism: true
+  stages: [{name: work, parallelism: 8, duration: 5 min}]
+"""
+
+    def duration(self, spec, *arguments, faults=''):
+        self.user.write('job.yaml', self.JOB + faults)
+        self.user.write('d.yaml', deployment({**SAFE, 'env.java.opts.jobmanager': '-Xrs'},
+                                             spec=spec))
+        return self.run_job('d.yaml', *arguments)['job']['makespan_ns']
+
+    def test_the_pod_gives_the_default_of_every_shutdown(self):
+        fault = ('faults: [{{at: {{uniform: {{from: 0%, to: 100%}}}}, '
+                 'terminate: jobmanager{}}}]\n').format
+        template = 'podTemplate: {{spec: {{terminationGracePeriodSeconds: {}}}}}'.format
+        for spec, seconds in ((f'  {template(3600)}\n', 3600), (f'  {template(0)}\n', 0),
+                              (f'  {template(3600)}\n  jobManager: {{{template(90)}}}\n', 90),
+                              (f'  taskManager: {{{template(3600)}}}\n', 30)):
+            with self.subTest(spec):
+                stated = self.duration('', faults=fault(f', grace: {seconds} s'))
+                self.assertEqual(self.duration(spec, faults=fault('')), stated)
+                self.assertEqual(self.duration(spec, '--failure', 'shutdown'), stated)
+                self.assertEqual(self.duration(spec, faults=fault(', grace: 30 s')) == stated,
+                                 seconds == 30)
+
+
 class RunsAgain(Safety):
     def is_reported(self, text):
         return 'RUNS-AGAIN' in self.user.lint(self.user.write('cluster.yaml', text))
