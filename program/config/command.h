@@ -65,6 +65,9 @@ struct config_command config_command_at(const struct config_words *words, uint32
                                         struct config_client client);
 // Whether the command submits a job.
 bool config_command_submits(const struct config_command *command);
+// Adds the scripts that a command runs to `sql`. Returns whether it runs any SQL.
+bool config_note_scripts(struct config_reader *reader, const struct config_command *command,
+                         struct config_unread_sql *sql);
 // The role of the processes that get the command's options.
 enum config_role config_command_role(const struct config_command *command);
 // Adds the options that Flink takes from a command, and warns about those that it ignores.

@@ -219,11 +219,21 @@ struct config_grace {
     struct config_place place;
 };
 
+// A script that a command or a job's argument runs, as an item of a list.
+struct config_needed_script {
+    const char *name; // of its file, without the folder; NULL: any that submits a job
+    uint32_t line;
+    const char *path;
+    bool is_argument; // in a manifest, so an overlay's arguments replace it
+    const struct config_needed_script *next;
+};
+
 // SQL that a shell script or a job's arguments give to Flink. Recoup does not read it.
 struct config_unread_sql {
     struct config_place place; // of the first statement, or else of what runs it
     bool is_embedded;          // the statements are in the file itself
     bool is_run;               // otherwise they may be for another program, or no SQL at all
+    const struct config_needed_script *scripts;
 };
 
 #define CONFIG_SQL_UNREAD                                                                          \
@@ -474,6 +484,8 @@ const struct config_setting *config_find_above(const struct config *config, cons
 bool config_has_sql_job(const char *path, const char *text);
 // Whether a layer is a SQL script, which may be a copy of `unread_sql`.
 bool config_has_sql_layer(const struct config *config);
+// A script that the files run, but that no layer supplies; or NULL.
+const struct config_needed_script *config_find_missing_script(const struct config *config);
 
 // The kind of a script's source, as its table and the options select it.
 enum scenario_source_kind config_source_kind(const struct config *config,

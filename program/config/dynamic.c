@@ -114,6 +114,7 @@ static void read_command(struct script *script, uint32_t cluster,
         }
     }
     follow_release(reader, &reader->clusters[cluster].config, command, role);
+    (void)config_note_scripts(reader, command, &reader->clusters[cluster].config.unread_sql);
     if (role == CONFIG_MASTER) {
         follow_docker(&reader->clusters[cluster].config, command);
     }

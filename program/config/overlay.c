@@ -217,9 +217,7 @@ struct config config_merge(struct scenario_memory *memory, const struct config *
     all.unread = over->unread != NULL ? over->unread : under->unread;
     all.kubernetes_hint = joined_hint(under, over);
     all.script = over->script.text != NULL ? over->script : under->script;
-    if (under->unread_sql.place.line == 0 || over->unread_sql.is_embedded) {
-        all.unread_sql = over->unread_sql;
-    }
+    all.unread_sql = config_merge_unread(memory, &under->unread_sql, &over->unread_sql);
     all.cdc_pipeline = over->cdc_pipeline.line != 0 ? over->cdc_pipeline : under->cdc_pipeline;
     all.streams = under->streams || over->streams;
     if (under->jobmanager.kind == CONFIG_WORKLOAD_NONE) {

@@ -290,6 +290,10 @@ void config_dynamic_read(struct config_reader *reader, const struct config_text 
 bool config_is_shell(const struct config_file *file);
 // Warns of the options in a shell script that no reader takes, and returns its SQL.
 struct config_unread_sql config_find_unread(struct config_reader *reader);
+// The unread SQL of two layers.
+struct config_unread_sql config_merge_unread(struct scenario_memory *memory,
+                                             const struct config_unread_sql *under,
+                                             const struct config_unread_sql *over);
 // Notes an argument of a job's program that is SQL, or shows that the program runs a script.
 void config_note_sql_argument(struct config_reader *reader, struct config *config, const char *text,
                               uint32_t line);

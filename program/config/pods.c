@@ -455,6 +455,18 @@ static void follow_workers(struct config *config, const struct process *process)
     }
 }
 
+// Without a file to run, the client waits for a user, whose jobs are not those of this file.
+static void follow_client(struct config_reader *reader, struct config *config,
+                          const struct config_command *command)
+{
+    for (uint32_t i = command->start; i + 1 < command->n; i++) {
+        if (config_is_one_of(command->words[i].text, "-f --file")) {
+            config_note_sql_argument(reader, config, command->words[i + 1].text,
+                                     command->words[i + 1].line);
+        }
+    }
+}
+
 static void image_read(struct config_reader *reader, struct config *config,
                        const struct config_document *document, uint32_t map,
                        const struct process *process)
@@ -584,6 +596,8 @@ static void process_read(struct config_reader *reader, const struct config_docum
         }
     } else if (process->role == CONFIG_WORKERS) {
         follow_workers(config, process);
+    } else if (process->command.program == CONFIG_PROGRAM_SQL_CLIENT) {
+        follow_client(reader, config, &process->command);
     }
     if (process->role == CONFIG_MASTER || process->role == CONFIG_WORKERS) {
         config_workload_add(process->role == CONFIG_MASTER ? &config->jobmanager

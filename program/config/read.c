@@ -494,7 +494,12 @@ static void publish(struct config_reader *reader)
         configs[i] = reader->clusters[i].config;
         configs[i].path = reader->file->path;
         if (configs[i].unread_sql.place.line == 0) {
+            // Of several submissions, each needs only its own scripts.
+            const struct config_needed_script *own = configs[i].unread_sql.scripts;
             configs[i].unread_sql = reader->unread_sql;
+            if (own != NULL && reader->n_clusters > 1) {
+                configs[i].unread_sql.scripts = own;
+            }
         }
         configs[i].is_unnamed = configs[i].name[0] == '\0';
         config_mark_equal_processes(reader->memory, &configs[i], reader->clusters[i].blocks);

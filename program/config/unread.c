@@ -147,15 +147,156 @@ static bool has_any_statement(const char *text)
     return false;
 }
 
+// The name of the script in a word such as --sql=/opt/a.sql. NULL if it has none, or a template.
+static const char *script_name(const char *word)
+{
+    const char *name = word + strlen(word);
+    while (name > word && strchr("/=<, ", name[-1]) == NULL) {
+        name--;
+    }
+    const bool is_script = util_ends_with(name, ".sql") || util_ends_with(name, ".hql");
+    return is_script && strpbrk(name, "${}*`)") == NULL ? name : NULL;
+}
+
+static void need_script(struct scenario_memory *memory, struct config_unread_sql *sql,
+                        struct config_needed_script script)
+{
+    struct config_needed_script *copy = scenario_allocate(memory, sizeof(*copy));
+    *copy = script;
+    copy->next = sql->scripts;
+    sql->scripts = copy;
+}
+
 void config_note_sql_argument(struct config_reader *reader, struct config *config, const char *text,
                               uint32_t line)
 {
+    struct config_unread_sql *sql = &config->unread_sql;
     const bool is_embedded = has_any_statement(text);
     reader->visits += (uint32_t)(strlen(text) / 64);
-    if (is_embedded || (names_sql(text) && config->unread_sql.place.line == 0)) {
-        config->unread_sql = (struct config_unread_sql){
-            .place = {reader->file->path, line}, .is_embedded = is_embedded, .is_run = true};
+    if (!is_embedded && !names_sql(text)) {
+        return;
     }
+    if (is_embedded || sql->place.line == 0) {
+        sql->place = (struct config_place){reader->file->path, line};
+        sql->is_embedded = is_embedded;
+    }
+    sql->is_run = true;
+    // A runner's other arguments name its script.
+    const char *name = is_embedded ? NULL : script_name(text);
+    if (name != NULL && sql->scripts != NULL && sql->scripts->name == NULL) {
+        sql->scripts = sql->scripts->next;
+    }
+    if (name != NULL || sql->scripts == NULL) {
+        need_script(reader->memory, sql,
+                    (struct config_needed_script){name, line, reader->file->path, true, NULL});
+    }
+}
+
+// --- the scripts of a command --------------------------------------------------------------------
+
+// Such a file has no source of the same name.
+static bool is_written_here(struct config_reader *reader, const char *name)
+{
+    const struct config_file *file = reader->file;
+    reader->visits += (uint32_t)(file->size / 64);
+    for (const char *at = strchr(file->text, '>'); at != NULL; at = strchr(at, '>')) {
+        at += strspn(at, "> \t\"'");
+        const size_t size = strcspn(at, " \t\r\n\"';>");
+        const size_t length = strlen(name);
+        if (size >= length && memcmp(at + size - length, name, length) == 0 &&
+            (size == length || at[size - length - 1] == '/')) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// `docker compose run` has only the name of the service, and not that of its program.
+static bool runs_client_service(const struct config_command *command)
+{
+    return command->program == CONFIG_PROGRAM_OTHER && has_word(command, "sql-client") &&
+           has_word(command, "run exec") && has_word(command, "docker docker-compose podman");
+}
+
+bool config_note_scripts(struct config_reader *reader, const struct config_command *command,
+                         struct config_unread_sql *sql)
+{
+    bool runs_sql = command->program == CONFIG_PROGRAM_SQL_CLIENT || runs_client_service(command);
+    if (!runs_sql && !config_command_submits(command)) {
+        return false;
+    }
+    struct config_needed_script script = {.line = command->words[command->n - 1].end_line,
+                                          .path = reader->file->path};
+    bool names_job = false;
+    for (uint32_t i = command->start; i < command->n && reader->visits < reader->visits_max; i++) {
+        const char *word = command->words[i].text;
+        const char *before = i > 0 ? command->words[i - 1].text : "";
+        runs_sql = runs_sql || names_sql(word);
+        script.name = util_starts_with(word, "-D") ? NULL : script_name(word);
+        if (script.name != NULL && !is_written_here(reader, script.name)) {
+            names_job = names_job || !(config_is_one_of(before, "-i --init") ||
+                                       util_starts_with(word, "--init="));
+            need_script(reader->memory, sql, script);
+        }
+    }
+    if (runs_sql && !names_job) {
+        script.name = NULL;
+        need_script(reader->memory, sql, script);
+    }
+    return runs_sql;
+}
+
+// --- layers --------------------------------------------------------------------------------------
+
+struct config_unread_sql config_merge_unread(struct scenario_memory *memory,
+                                             const struct config_unread_sql *under,
+                                             const struct config_unread_sql *over)
+{
+    const bool replaces = under->place.line == 0 || (over->is_run && !under->is_run) ||
+                          (over->is_embedded && (over->is_run || !under->is_run));
+    struct config_unread_sql all = replaces ? *over : *under;
+    const bool has_arguments = over->scripts != NULL && over->scripts->is_argument;
+    all.scripts = over->scripts;
+    for (const struct config_needed_script *at = under->scripts; at != NULL; at = at->next) {
+        if (!at->is_argument || !has_arguments) {
+            need_script(memory, &all, *at);
+        }
+    }
+    return all;
+}
+
+static bool is_needed_by_name(const struct config *config, const struct config_script *layer)
+{
+    const struct config_needed_script *at = config->unread_sql.scripts;
+    while (at != NULL &&
+           (at->name == NULL || strcmp(at->name, util_base_name(layer->text_path)) != 0)) {
+        at = at->next;
+    }
+    return at != NULL;
+}
+
+// Only the name connects a layer to a command, because the command's folders are a container's.
+static bool is_supplied(const struct config *config, const struct config_needed_script *script)
+{
+    for (const struct config_script *at = &config->script; at != NULL && at->text != NULL;
+         at = at->previous) {
+        if (script->name != NULL
+                ? strcmp(script->name, util_base_name(at->text_path)) == 0
+                : !is_needed_by_name(config, at) && (config->script.sinks != NULL ||
+                                                     config_has_sql_job(at->text_path, at->text))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct config_needed_script *config_find_missing_script(const struct config *config)
+{
+    const struct config_needed_script *at = config->unread_sql.scripts;
+    while (at != NULL && config_has_sql_layer(config) && is_supplied(config, at)) {
+        at = at->next;
+    }
+    return at;
 }
 
 // --- the whole script ----------------------------------------------------------------------------
@@ -194,13 +335,8 @@ struct config_unread_sql config_find_unread(struct config_reader *reader)
     for (uint32_t at = 0; at < words.n;) {
         struct config_command command = config_command_at(&words, at, reader->client);
         check_dataproc(reader, &command);
-        if (command.program == CONFIG_PROGRAM_SQL_CLIENT && sql.place.line == 0) {
+        if (config_note_scripts(reader, &command, &sql) && sql.place.line == 0) {
             sql.place.line = first_line(&words, at);
-        }
-        for (uint32_t i = command.start; config_command_submits(&command) && i < command.n; i++) {
-            if (sql.place.line == 0 && names_sql(command.words[i].text)) {
-                sql.place.line = first_line(&words, at);
-            }
         }
         at += command.n;
     }

@@ -276,7 +276,8 @@ static void check_script(struct scenario_loader *loader, const struct config *fi
                                   config_sink_template(file, loader->scenario->open_table)),
                    NULL);
     }
-    if ((sql->is_embedded || sql->is_run) && !config_has_sql_layer(file)) {
+    if (config_find_missing_script(file) != NULL ||
+        (sql->is_embedded && !config_has_sql_layer(file))) {
         add_damage(loader,
                    scenario_print(&loader->memory, "%s:%u: " CONFIG_SQL_UNREAD, sql->place.path,
                                   (unsigned)sql->place.line),

@@ -419,13 +419,36 @@ static const struct hazard unrendered = {
     .applies = template_applies,
 };
 
+#define SQL_UNREAD_RISK "the job's SQL is not read, and may lose or repeat rows"
+
+// An overlay has some SQL, but not all that the files run.
+static void describe_missing_script(struct hazard_check *check,
+                                    const struct config_needed_script *script)
+{
+    const char *name = script->name != NULL ? script->name : "the job's script";
+    char remedy[HAZARD_VALUE_SIZE];
+    hazard_describe(check, KEY_RECOVERY, "This file runs %.80s, which is not among the overlays.",
+                    name);
+    (void)snprintf(remedy, sizeof(remedy), "add %.80s %s", name,
+                   check->context->scenario != NULL ? "to config-file" : "with --overlay");
+    hazard_doubt_rows(check, SQL_UNREAD_RISK, remedy);
+    check->finding->path = script->path;
+    check->finding->line = script->line;
+}
+
 static bool sql_unread_applies(struct hazard_check *check)
 {
     const struct config *config = check->context->config;
     const struct config_unread_sql *sql = &config->unread_sql;
+    const struct config_needed_script *missing = config_find_missing_script(config);
     const bool has_layer = config_has_sql_layer(config);
-    if (sql->place.line == 0 || (has_layer && !sql->is_embedded) || hazard_is_streaming(check)) {
+    if (sql->place.line == 0 || (has_layer && missing == NULL && !sql->is_embedded) ||
+        hazard_is_streaming(check)) {
         return false;
+    }
+    if (has_layer && missing != NULL) {
+        describe_missing_script(check, missing);
+        return true;
     }
     hazard_describe(check, KEY_RECOVERY, "This file %s, which Recoup does not read.",
                     !sql->is_embedded ? "runs a SQL script"
@@ -436,7 +459,7 @@ static bool sql_unread_applies(struct hazard_check *check)
     check->finding->severity = sql->is_run && !has_layer ? HAZARD_WARNING : HAZARD_NOTE;
     check->finding->remedy = has_layer ? "Check that your SQL overlays have all of it." : NULL;
     if (check->finding->severity == HAZARD_WARNING) {
-        hazard_doubt_rows(check, "the job's SQL is not read, and may lose or repeat rows",
+        hazard_doubt_rows(check, SQL_UNREAD_RISK,
                           check->context->scenario != NULL
                               ? "add the statements as a .sql file to config-file"
                               : "add the statements as a .sql file with --overlay");
@@ -453,8 +476,9 @@ static const struct hazard sql_unread = {
     .description = "Recoup does not read SQL in a here-document, an argument, a variable or a "
                    "ConfigMap, nor the "
                    "files that an argument names. The rules miss its options, sources and sinks. "
-                   "If the SQL client or the job's program gets that SQL and no overlay has any, "
-                   "the verdict is \"cannot tell\". "
+                   "If the SQL client or the job's program gets that SQL, "
+                   "the verdict is \"cannot tell\" until the overlays have it. Each script that an "
+                   "argument names needs an overlay with the same file name. "
                    "Otherwise this rule is a note.",
     .evidence = "A limitation of Recoup.",
     .remedy = "Put the statements in a .sql file, and add it with `--overlay` or to the scenario's "
