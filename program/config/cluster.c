@@ -54,6 +54,11 @@ bool config_mentions(const char *text, size_t size, const char *marks)
     return false;
 }
 
+bool config_is_template(const char *text)
+{
+    return config_mentions(text, strlen(text), "$|{{");
+}
+
 enum config_style config_manifest_style(const struct config_reader *reader)
 {
     const char *text = reader->file->text + strspn(reader->file->text, " \t\r\n");

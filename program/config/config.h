@@ -339,6 +339,7 @@ struct config_release {
     bool is_only_stated;      // it is flinkVersion, which selects no code
     bool is_flink_image;      // so an overlay can give it another tag
     bool is_tag;              // such an overlay, which has found no image below it
+    bool is_template;         // a variable selects Flink's image or its tag
     const char *option_value; // of the setting that shows it, if one does
     const struct config_release *next;
 };
@@ -521,6 +522,8 @@ unsigned config_iceberg_version(const struct config *config);
 // and sets `place`; or NULL. `reads_paimon` says that a stage has that source.
 const char *config_find_unattributed_source(const struct config *config, bool reads_paimon,
                                             struct config_place *place);
+// An image whose template leaves the patch release open, or NULL.
+const struct config_release *config_find_release_template(const struct config *config);
 // Whether the job is submitted to a JobManager that is already running.
 bool config_is_session(const struct config *config);
 // Whether the files name a connector's JAR that works around this defect of Flink.

@@ -150,6 +150,8 @@ void config_unread(struct config_reader *reader, uint32_t cluster, uint32_t line
 bool config_is_one_of(const char *word, const char *choices);
 // Whether a text contains one of `marks`, which are separated by '|'.
 bool config_mentions(const char *text, size_t size, const char *marks);
+// Whether a field of a manifest or a word of a command has a variable.
+bool config_is_template(const char *text);
 // The index of a new cluster; pointers to others may move.
 uint32_t config_cluster_add(struct config_reader *reader, const char *name, uint32_t line);
 uint32_t config_block_add(struct config_reader *reader, uint32_t cluster,

@@ -51,6 +51,7 @@ struct config_release config_release_of_image(struct config_reader *reader, cons
     struct config_release release = {.text = "", .origin = origin, .is_tag = image[0] == ':'};
 
     if (name == NULL && !release.is_tag) {
+        release.is_template = config_is_template(image) && strpbrk(image, "/:") == NULL;
         return release;
     }
     const char *tag = release.is_tag ? image + 1 : name + strlen("flink:");
@@ -58,6 +59,7 @@ struct config_release config_release_of_image(struct config_reader *reader, cons
     const bool is_named_flink = release.is_tag || name == image || name[-1] == '/';
 
     release.is_flink_image = !release.is_tag;
+    release.is_template = config_is_template(tag);
     // The owner of an image such as etl-flink:2.1.0 may count the versions of the job.
     if (is_usual_version(text) && (is_named_flink || config_version_number(text) < 200)) {
         release.text = text;
@@ -170,6 +172,16 @@ void config_settle_release(struct config *config)
         config->release = choose(config, CONFIG_RELEASE_CLIENT, &ignored);
     }
     config->version = config->release != NULL ? config->release->text : "";
+}
+
+const struct config_release *config_find_release_template(const struct config *config)
+{
+    const struct config_release *at = config->releases;
+
+    while (at != NULL && (!at->is_template || at->weight == CONFIG_RELEASE_CLIENT)) {
+        at = at->next;
+    }
+    return flink_release_read(config->version).patch < 0 ? at : NULL;
 }
 
 // --- overlays ------------------------------------------------------------------------------------

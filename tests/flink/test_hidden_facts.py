@@ -38,5 +38,31 @@ class Scripts(OutputCase):
         self.user.run('check', 'job.yaml', '--changed-since=baselines', codes=(4,))
 
 
+class ComposeCase(OutputCase):
+    def compose(self, master='restart: on-failure', workers='restart: always', more='',
+                image='flink:1.20.5', job=JOB, script=''):
+        self.given(script, job=job)
+        options = ''.join(f'    {key}: {value}\n' for key, value in HEALTHY.items())
+        services = (('jobmanager', master), ('taskmanager', workers), ('jobmanager2', more))
+        self.user.write('flink.yaml', f'x-env: &env\n  FLINK_PROPERTIES: |\n{options}services:\n'
+                        + ''.join(f'  {name}:\n    image: {image}\n    command: {name.strip("2")}\n'
+                                  f'    environment: *env\n    {line}\n'
+                                  for name, line in services if line))
+
+
+class Releases(ComposeCase):
+    def test_a_record_does_not_fill_a_template(self):
+        job = f'# Written by recoup import from an archive.\nflink-release: 1.20.1\n{JOB}'
+        script = (catalog('iceberg') + "ADD JAR '/iceberg-flink-runtime-1.20-1.9.1.jar';"
+                  "SET 'table.exec.iceberg.use-v2-sink' = 'true';" + INTO)
+        for image, is_open in (('flink:${V:-1.20.2}', True), ('flink:1.20.${PATCH}', True),
+                               ('${IMAGE}', True), ('${REGISTRY}/flink:1.20.1', False),
+                               ('etl:${TAG}', False)):
+            with self.subTest(image):
+                self.compose(image=image, job=job, script=script)
+                self.assertEqual('ICEBERG-EMPTY' in self.findings(), is_open)
+                self.assertNotIn('ICEBERG-EMPTY', self.findings('flink-release=1.20.1'))
+
+
 if __name__ == '__main__':
     unittest.main(verbosity=2)

@@ -45,6 +45,22 @@ static struct scenario_evidence find_evidence(struct scenario_loader *loader,
         .is_guess = cluster->release->weight >= CONFIG_RELEASE_GUESS};
 }
 
+// A template exists so that the release can change without the files, so a record cannot fill it.
+static bool is_outdated(struct scenario_loader *loader, const struct scenario_node *stated,
+                        const struct config *cluster)
+{
+    const struct config_release *image =
+        cluster != NULL ? config_find_release_template(cluster) : NULL;
+    if (image == NULL || !scenario_node_is_recorded(stated)) {
+        return false;
+    }
+    scenario_warning(loader, stated->place,
+                     "the recorded release is ignored, because the image is a template (%s:%u); "
+                     "pass the rendered file, or --set " FLINK_RELEASE_KEY "=RELEASE",
+                     image->place.path, (unsigned)image->place.line);
+    return true;
+}
+
 // Returns the scenario's own release, or NULL if it has none or something overrules it.
 static const struct scenario_node *find_stated(struct scenario_loader *loader,
                                                const struct config *cluster)
@@ -62,6 +78,9 @@ static const struct scenario_node *find_stated(struct scenario_loader *loader,
                            ? scenario_print(&loader->memory, "'%s'",
                                             scenario_quote(loader, node->text))
                            : scenario_node_kind_text(node));
+        return NULL;
+    }
+    if (is_outdated(loader, node, cluster)) {
         return NULL;
     }
     shown.agrees = shown.value != NULL && flink_releases_agree(node->text, shown.value);
