@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "loader/flink/facts.h"
 #include "loader/loader.h"
 #include "sim/assert.h"
 
@@ -150,6 +151,8 @@ static void publish(struct scenario_loader *loader)
     scenario->name = loader->draft.name != NULL ? loader->draft.name : "";
     scenario->about = loader->draft.about != NULL ? loader->draft.about : "";
     scenario->preset = loader->preset != NULL ? loader->preset : "";
+    const struct scenario_node *job = scenario_node_find(loader->root, "job");
+    scenario->is_imported = job != NULL && scenario_node_is_recorded(job);
     scenario->is_preset_assumed = scenario_node_find(loader->root, "preset") == NULL;
     scenario->profile = scenario_choice_text(loader, SCENARIO_PROFILES, loader->draft.profile);
     scenario->profile_given = scenario_node_find(loader->root, "profile") != NULL;

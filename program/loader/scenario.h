@@ -103,6 +103,7 @@ struct scenario {
     const char *const *tags;
     uint32_t n_tags;
     const char *preset;
+    bool is_imported;       // `import` has written its stages
     bool is_preset_assumed; // neither the scenario nor its configuration shows the platform
     const char *profile;   // as given: "flink-2.1" has the policies of flink-1.20
     bool profile_given;

@@ -64,5 +64,20 @@ class Releases(ComposeCase):
                 self.assertNotIn('ICEBERG-EMPTY', self.findings('flink-release=1.20.1'))
 
 
+class Parallelism(OutputCase):
+    def test_a_number_does_not_show_who_chose_it(self):
+        store = {'high-availability.storageDir': 's3://b/ha', 'parallelism.default': 8}
+        key = 'execution.batch.adaptive.auto-parallelism.enabled'
+        sql = table('jdbc', key=KEY) + INTO
+        unstated = JOB.replace('  fixed-parallelism: true\n', '')
+        imported = '# Written by recoup import from a table of tasks.\n' + unstated
+        for script, job, is_auto, code in ((sql, unstated, 'true', 4), ('', imported, 'true', 4),
+                                           (sql, JOB, 'true', 0), (sql, unstated, 'false', 0),
+                                           ('', unstated, 'true', 0)):
+            self.given(script, store | {key: is_auto}, job)
+            done = self.user.run('run', 'job.yaml', '--runs=10', codes=(code,))
+            self.assertEqual('STORE-HANG' in done.stdout + done.stderr, code == 4)
+
+
 if __name__ == '__main__':
     unittest.main(verbosity=2)

@@ -139,6 +139,15 @@ void hazard_disable_auto_parallelism(struct hazard_check *check)
     default_parallelism_fix(check);
 }
 
+// Only `auto` stages hang in a run. The author of a scenario chooses between that and a number,
+// but an import may not know, and Flink chooses for a SQL job.
+static bool hides_store_hang(const struct hazard_context *context)
+{
+    return context->scenario != NULL && context->job.auto_parallelism == 0 &&
+           !context->job.has_fixed_parallelism &&
+           (context->scenario->is_imported || hazard_script(context)->sinks != NULL);
+}
+
 static bool store_hang_applies(struct hazard_check *check)
 {
     hazard_describe(check, KEY_AUTO_PARALLELISM,
@@ -149,6 +158,11 @@ static bool store_hang_applies(struct hazard_check *check)
     }
     bool is_object_store = hazard_is_object_store(check);
     struct scenario_flink_value directory = hazard_value(check, KEY_STORAGE_DIR);
+    if (is_object_store && directory.is_set && hides_store_hang(check->context)) {
+        check->finding->run_doubt =
+            "the job can hang if Flink chooses a parallelism; give such stages `parallelism: "
+            "auto`, or add `job.fixed-parallelism: true`";
+    }
     if (!directory.is_set || !scenario_storage_is_foreign(directory.text) ||
         (is_object_store && hazard_states_storage(check->context->scenario))) {
         return is_object_store && hazard_decides_parallelism(check);
