@@ -191,6 +191,7 @@ struct config_restart {
     const char *reason, *remedy; // a clause and a sentence, for the last two kinds
     const char *repeats;         // why it also restarts after a success, as a clause; or NULL
     bool is_default;             // the file does not state it
+    const char *doubt;           // why the file leaves open whether it does, as a clause; or NULL
 };
 
 // A kind of source in a SQL script, with the first table or catalog that has it.
@@ -372,6 +373,8 @@ struct config {
     bool loses_jvm_options; // because of a quote that the start scripts remove
     const char *unmounted;  // why its pods do not read its ConfigMap, with the remedy; or NULL
     struct config_restart restart;
+    struct config_place optional_master; // a service that only a Compose profile starts
+    uint32_t certain_masters;            // the replicas that need no profile
     bool is_unnamed;     // `name` is "" or was generated
     bool has_default_masters, has_default_workers; // the number is the platform's default
     enum config_namespace process_namespace;

@@ -105,6 +105,7 @@ static struct config_document *copy_document(struct scenario_memory *memory,
         struct config_node *copy = &nodes[i];
         place(text, node->start_mark, &copy->line, &copy->column);
         copy->text = "";
+        copy->is_reset = node->tag != NULL && strcmp((const char *)node->tag, "!reset") == 0;
         if (node->type == YAML_SCALAR_NODE) {
             copy->kind = CONFIG_NODE_SCALAR;
             copy->size = node->data.scalar.length;

@@ -40,6 +40,7 @@ struct config_node {
     bool plain;   // without quotes
     bool literal; // after '|'
     bool flow;    // a map in braces
+    bool is_reset; // Compose's tag !reset, which removes the value of the file below
     uint32_t line, column;
     uint32_t n;            // a list's items; a map's keys and values, alternately
     const uint32_t *items; // indices of nodes
@@ -252,6 +253,9 @@ struct config_grace config_grace_of(const char *text, bool is_for_all_pods,
                                     struct config_place place);
 // Lays a grace period over another, as the operator lays jobManager.podTemplate over podTemplate.
 void config_grace_merge(struct config_grace *under, struct config_grace over);
+#define CONFIG_RESTART_TEMPLATE "The restart policy is a template"
+// A policy that the file leaves open. The runs assume that it restarts the process.
+struct config_restart config_restart_in_doubt(uint32_t line, const char *doubt);
 // What a value of shareProcessNamespace means; `otherwise` for "".
 enum config_namespace config_namespace_of(const char *text, enum config_namespace otherwise);
 // Records a role's workload. If the role already has a different one, the names become unknown.

@@ -23,6 +23,7 @@ struct process {
     bool has_read_only_config; // it cannot write to its configuration directory
     bool has_unread_options;
     bool has_command;
+    bool has_profiles;   // so Compose starts it only on request
     bool has_properties; // its environment sets FLINK_PROPERTIES
     uint32_t pod;        // its pod's node, for Kubernetes
     struct config_restart restart;
@@ -441,7 +442,14 @@ static void follow_master(struct config *config, const struct process *process)
     config->masters_place = config->namespace_place = process->place;
     config->process_namespace = process->process_namespace;
     config->grace = process->grace;
-    config->restart = process->restart;
+    if (process->has_profiles) {
+        config->optional_master = process->place;
+    } else {
+        config->certain_masters = process->replicas + (is_another ? config->certain_masters : 0);
+    }
+    if (!process->has_profiles || config->certain_masters == 0) {
+        config->restart = process->restart;
+    }
 }
 
 static void follow_workers(struct config *config, const struct process *process)
@@ -628,6 +636,8 @@ static void services_read(struct config_reader *reader, const struct config_docu
                                   .place = {reader->file->path, line},
                                   .restart =
                                       config_restart_of_service(document, map->items[i + 1])};
+        const uint32_t *profiles = NULL;
+        process.has_profiles = items_of(document, map->items[i + 1], "profiles", &profiles) > 0;
         process.workload = (struct config_workload){
             .kind = CONFIG_WORKLOAD_SERVICE, .name = name, .namespace_name = ""};
         if (document->nodes[map->items[i + 1]].kind == CONFIG_NODE_MAP) {

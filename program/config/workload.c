@@ -80,6 +80,19 @@ void config_workload_add(struct config_workload *known, const struct config_work
     }
 }
 
+struct config_restart config_restart_in_doubt(uint32_t line, const char *doubt)
+{
+    return (struct config_restart){.kind = CONFIG_RESTART_ALWAYS, .line = line, .doubt = doubt};
+}
+
+// YAML reads Helm's {{ .Values.policy }} as a map.
+static bool is_open(const struct config_document *document, uint32_t map, const char *key)
+{
+    const uint32_t value = config_node_value(document, map, key);
+    return value != UINT32_MAX && !document->nodes[value].is_reset &&
+           (document->nodes[value].flow || config_is_template(document->nodes[value].text));
+}
+
 struct config_restart config_restart_of_pod(const struct config_document *document, uint32_t object)
 {
     const char *kind = config_node_text(document, object, "kind");
@@ -92,6 +105,11 @@ struct config_restart config_restart_of_pod(const struct config_document *docume
                                        .line = config_node_key_line(document, job, "backoffLimit"),
                                        .reason = "The Job has backoffLimit 0",
                                        .remedy = "Raise backoffLimit, or remove it."};
+    }
+    const char *key = strcmp(kind, "Pod") == 0 ? "restartPolicy" : "backoffLimit";
+    if (is_open(document, job, key)) {
+        return config_restart_in_doubt(config_node_key_line(document, job, key),
+                                       CONFIG_RESTART_TEMPLATE);
     }
     if (strcmp(kind, "Pod") != 0) {
         bool repeats = config_is_one_of(kind, "Deployment StatefulSet ReplicaSet DaemonSet");
@@ -114,27 +132,48 @@ struct config_restart config_restart_of_pod(const struct config_document *docume
         .is_default = policy[0] == '\0'};
 }
 
+static bool is_reset(const struct config_document *document, uint32_t map, const char *key)
+{
+    const uint32_t value = config_node_value(document, map, key);
+    return value != UINT32_MAX && document->nodes[value].is_reset;
+}
+
 struct config_restart config_restart_of_service(const struct config_document *document,
                                                 uint32_t service)
 {
-    uint32_t policy = config_node_field(document, service, "deploy", "restart_policy");
+    uint32_t deploy = config_node_value(document, service, "deploy");
+    const bool drops_policy = is_reset(document, deploy, "restart_policy");
+    uint32_t policy =
+        drops_policy ? UINT32_MAX : config_node_value(document, deploy, "restart_policy");
     uint32_t owner = policy != UINT32_MAX ? policy : service;
     const char *key = policy != UINT32_MAX ? "condition" : "restart";
-    const char *value = config_node_text(document, owner, key);
+    const char *value =
+        is_reset(document, service, key) ? "no" : config_node_text(document, owner, key);
+    const uint32_t line = config_node_key_line(document, owner, key);
     bool is_default = policy == UINT32_MAX && value[0] == '\0';
+    if (is_default && drops_policy) {
+        return config_restart_in_doubt(line, "An override removes its restart_policy");
+    }
     if (is_default && config_node_value(document, service, "extends") != UINT32_MAX) {
-        return (struct config_restart){.kind = CONFIG_RESTART_UNKNOWN};
+        struct config_restart inherited =
+            config_restart_in_doubt(config_node_key_line(document, service, "extends"),
+                                    "The service extends another, which Recoup does not read");
+        inherited.is_default = true;
+        return inherited;
+    }
+    if (is_open(document, owner, key)) {
+        return config_restart_in_doubt(line, CONFIG_RESTART_TEMPLATE);
     }
     if (!is_default && !config_is_one_of(value, "no none false")) {
         bool repeats = value[0] == '\0' || config_is_one_of(value, "always unless-stopped any");
         return (struct config_restart){
             .kind = CONFIG_RESTART_ALWAYS,
-            .line = config_node_key_line(document, owner, key),
+            .line = line,
             .repeats = repeats ? "The service is restarted after every exit" : NULL};
     }
     return (struct config_restart){
         .kind = CONFIG_RESTART_NEVER,
-        .line = config_node_key_line(document, owner, key),
+        .line = line,
         .reason = is_default ? "The service has no restart policy"
                              : "The service's restart policy forbids a restart",
         .remedy = policy != UINT32_MAX ? "Set `condition: on-failure`."

@@ -250,13 +250,18 @@ bool hazard_states_storage(const struct scenario *scenario)
     return false;
 }
 
-bool hazard_names_storage(const struct scenario *scenario)
+bool hazard_states(const struct scenario *scenario, const char *path)
 {
     const struct scenario_value *value =
-        scenario != NULL ? scenario_find_value(scenario, "storage.profile") : NULL;
+        scenario != NULL ? scenario_find_value(scenario, path) : NULL;
 
     return value != NULL && (value->origin == SCENARIO_GIVEN || value->origin == SCENARIO_BASE ||
                              value->origin == SCENARIO_OVERRIDE);
+}
+
+bool hazard_names_storage(const struct scenario *scenario)
+{
+    return hazard_states(scenario, "storage.profile");
 }
 
 const char *hazard_assumed_storage(const struct hazard_context *context,

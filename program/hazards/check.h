@@ -81,6 +81,8 @@ bool hazard_names_storage(const struct scenario *scenario);
 // Otherwise, and without job recovery, NULL.
 const char *hazard_assumed_storage(const struct hazard_context *context,
                                    const struct scenario *scenario);
+// Whether a scenario, which may be NULL, has this key itself or from an override.
+bool hazard_states(const struct scenario *scenario, const char *path);
 // Whether there is no job and the configuration looks like that of a streaming job.
 bool hazard_is_streaming(struct hazard_check *check);
 // Where main() runs. CONFIG_MODE_SESSION: in the client, and so only once.

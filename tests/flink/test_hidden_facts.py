@@ -79,5 +79,26 @@ class Parallelism(OutputCase):
             self.assertEqual('STORE-HANG' in done.stdout + done.stderr, code == 4)
 
 
+class Restarts(ComposeCase):
+    def test_an_open_policy_needs_the_key(self):
+        for master, more, key in (('restart: ${POLICY:-no}', '', 'restart=5s'),
+                                  ('deploy: {restart_policy: {condition: $C}}', '', 'restart=5s'),
+                                  ('extends: {file: base.yaml, service: a}', '', 'restart=5s'),
+                                  ('init: true', 'profiles: [ha]', 'standby=true')):
+            with self.subTest(master):
+                self.compose(master, more=more)
+                for command in ['lint', '--config=flink.yaml'], ['run', 'job.yaml']:
+                    done = self.user.run(*command, codes=(4,))
+                    self.assertIn('NO-SUCCESSOR', done.stdout + done.stderr)
+                self.user.run('run', 'job.yaml', f'--set=master.{key}', codes=(0,))
+
+    def test_an_override_can_remove_the_policy(self):
+        self.compose()
+        for value in '!reset null', '!reset', '!reset always':
+            self.user.write('over.yaml', f'services:\n  jobmanager:\n    restart: {value}\n')
+            done = self.user.run('lint', '--config=flink.yaml', '--overlay=over.yaml', codes=(1,))
+            self.assertIn('error NO-SUCCESSOR', done.stdout + done.stderr)
+
+
 if __name__ == '__main__':
     unittest.main(verbosity=2)

@@ -530,6 +530,46 @@ static bool describe_restart_policy(struct hazard_check *check)
     return true;
 }
 
+static bool doubts_restart_policy(struct hazard_check *check)
+{
+    const struct config *config = check->context->config;
+    const struct scenario *scenario = check->context->scenario;
+    const struct config_restart *restart = &config->restart;
+    if (restart->doubt == NULL || hazard_states(scenario, "master.restart") ||
+        (scenario != NULL ? scenario->config.master.standby : config->masters > 1)) {
+        return false;
+    }
+    hazard_describe(check, KEY_HA_TYPE, "%s, so the JobManager may not be restarted.",
+                    restart->doubt);
+    check->finding->path = restart->file != NULL ? restart->file : check->context->config_path;
+    check->finding->line = restart->line;
+    check->finding->remedy = "Pass the rendered file, such as the output of `docker compose "
+                             "config`. A scenario can also state master.restart.";
+    check->finding->run_doubt = "the JobManager's restart policy is unknown; pass the rendered "
+                                "file, or add a key such as `master.restart: 5 s`";
+    return true;
+}
+
+static bool doubts_standby(struct hazard_check *check)
+{
+    const struct config *config = check->context->config;
+    if (config->optional_master.line == 0 || config->masters < 2 || config->certain_masters != 1 ||
+        (config->restart.kind != CONFIG_RESTART_NEVER && config->restart.doubt == NULL) ||
+        hazard_states(check->context->scenario, "master.standby")) {
+        return false;
+    }
+    hazard_describe(check, KEY_HA_TYPE,
+                    "Only a profile starts this standby, and the other JobManager may not be "
+                    "restarted.");
+    check->finding->path = config->optional_master.path;
+    check->finding->line = config->optional_master.line;
+    check->finding->remedy = "Set `restart: on-failure` on the other JobManager. A scenario can "
+                             "also state master.standby.";
+    check->finding->run_doubt = "only a Compose profile starts the standby; add "
+                                "`master.standby: true` if it is active, and otherwise `false`";
+    return true;
+}
+
 static bool no_successor_applies(struct hazard_check *check)
 {
     const struct scenario *scenario = check->context->scenario;
@@ -540,7 +580,8 @@ static bool no_successor_applies(struct hazard_check *check)
                     "The scenario has no standby, and master.restart is never.");
     return describe_restart_policy(check) ||
            (scenario != NULL && !scenario->config.master.standby &&
-            scenario->config.master.restart_never);
+            scenario->config.master.restart_never) ||
+           doubts_standby(check) || doubts_restart_policy(check);
 }
 
 static const struct hazard no_successor = {
@@ -552,7 +593,8 @@ static const struct hazard no_successor = {
     .description =
         "High availability elects a leader among the running JobManagers. It does not start one. "
         "The rule is an error for a Job, Pod, container or Compose service that is never "
-        "restarted.",
+        "restarted. The verdict is \"cannot tell\" if a template or `extends` hides the restart "
+        "policy, or if the job relies on a standby that only a Compose profile starts.",
     .evidence = "Flink's documentation; simulated.",
     .remedy = "Run a standby JobManager, or let a supervisor restart the process after a failure. "
               "An application must not be restarted after a success (RUNS-AGAIN).",
