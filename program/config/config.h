@@ -191,6 +191,7 @@ struct config_restart {
     const char *reason, *remedy; // a clause and a sentence, for the last two kinds
     const char *repeats;         // why it also restarts after a success, as a clause; or NULL
     bool is_default;             // the file does not state it
+    uint32_t limit;              // of the restarts; 0: the file states none
     const char *doubt;           // why the file leaves open whether it does, as a clause; or NULL
 };
 

@@ -66,6 +66,10 @@ static void follow_docker(struct config *config, const struct config_command *co
                                     .repeats = "The container is restarted after every exit"};
     } else if (is_container && policy != NULL && config_is_template(policy)) {
         config->restart = config_restart_in_doubt(command->words[0].line, CONFIG_RESTART_TEMPLATE);
+    } else if (is_container && policy != NULL && config_restart_limit(policy) > 0) {
+        config->restart = (struct config_restart){.kind = CONFIG_RESTART_ALWAYS,
+                                                  .line = command->words[0].line,
+                                                  .limit = config_restart_limit(policy)};
     } else if (is_container && !has_variable && (policy == NULL || strcmp(policy, "no") == 0)) {
         config->restart =
             (struct config_restart){.kind = CONFIG_RESTART_NEVER,

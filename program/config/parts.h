@@ -256,6 +256,8 @@ void config_grace_merge(struct config_grace *under, struct config_grace over);
 #define CONFIG_RESTART_TEMPLATE "The restart policy is a template"
 // A policy that the file leaves open. The runs assume that it restarts the process.
 struct config_restart config_restart_in_doubt(uint32_t line, const char *doubt);
+// The number in Docker's policy on-failure:N, or 0.
+uint32_t config_restart_limit(const char *policy);
 // What a value of shareProcessNamespace means; `otherwise` for "".
 enum config_namespace config_namespace_of(const char *text, enum config_namespace otherwise);
 // Records a role's workload. If the role already has a different one, the names become unknown.

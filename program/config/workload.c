@@ -85,6 +85,12 @@ struct config_restart config_restart_in_doubt(uint32_t line, const char *doubt)
     return (struct config_restart){.kind = CONFIG_RESTART_ALWAYS, .line = line, .doubt = doubt};
 }
 
+uint32_t config_restart_limit(const char *policy)
+{
+    const char *colon = strchr(policy, ':');
+    return colon != NULL ? config_count(colon + 1, 0) : 0;
+}
+
 // YAML reads Helm's {{ .Values.policy }} as a map.
 static bool is_open(const struct config_document *document, uint32_t map, const char *key)
 {
@@ -116,6 +122,7 @@ struct config_restart config_restart_of_pod(const struct config_document *docume
         return (struct config_restart){
             .kind = CONFIG_RESTART_ALWAYS,
             .line = config_node_key_line(document, object, "kind"),
+            .limit = config_count(config_node_text(document, job, "backoffLimit"), 0),
             .repeats = repeats ? "This object replaces every container that exits" : NULL,
             .is_default = config_node_value(document, job, "backoffLimit") == UINT32_MAX};
     }
@@ -169,6 +176,9 @@ struct config_restart config_restart_of_service(const struct config_document *do
         return (struct config_restart){
             .kind = CONFIG_RESTART_ALWAYS,
             .line = line,
+            .limit = policy != UINT32_MAX
+                         ? config_count(config_node_text(document, policy, "max_attempts"), 0)
+                         : config_restart_limit(value),
             .repeats = repeats ? "The service is restarted after every exit" : NULL};
     }
     return (struct config_restart){

@@ -92,6 +92,14 @@ class Restarts(ComposeCase):
                     self.assertIn('NO-SUCCESSOR', done.stdout + done.stderr)
                 self.user.run('run', 'job.yaml', f'--set=master.{key}', codes=(0,))
 
+    def test_the_faults_must_stay_within_the_limit(self):
+        twice = '--fault={at: 20%, kill: jobmanager}'
+        for policy, code in (('restart: on-failure:1', 4), ('restart: on-failure:2', 0),
+                             ('deploy: {restart_policy: {max_attempts: 1}}', 4)):
+            self.compose(policy)
+            self.user.run('run', 'job.yaml', codes=(0,))
+            self.user.run('run', 'job.yaml', twice, codes=(code,))
+
     def test_an_override_can_remove_the_policy(self):
         self.compose()
         for value in '!reset null', '!reset', '!reset always':

@@ -570,6 +570,48 @@ static bool doubts_standby(struct hazard_check *check)
     return true;
 }
 
+// A list of times counts as two, because a run meets only a few of them.
+static uint64_t count_crashes(const struct model_config *config)
+{
+    uint64_t crashes = 0;
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        const struct model_fault *fault = &config->faults[i];
+        if (fault->process != MODEL_PROCESS_MASTER ||
+            (fault->kind != MODEL_FAULT_KILL && fault->kind != MODEL_FAULT_TERMINATE)) {
+            continue;
+        }
+        if (fault->trigger == MODEL_TRIGGER_EVERY) {
+            crashes += fault->count > 0 && fault->count < UINT32_MAX ? fault->count : UINT32_MAX;
+        } else {
+            crashes += fault->trigger == MODEL_TRIGGER_AT_TIMES ? 2 : 1;
+        }
+    }
+    return crashes;
+}
+
+// The model counts only YARN's attempts.
+static bool exceeds_restart_limit(struct hazard_check *check)
+{
+    const struct config *config = check->context->config;
+    const struct scenario *scenario = check->context->scenario;
+    const struct config_restart *restart = &config->restart;
+    if (scenario == NULL || restart->limit == 0 || scenario->config.master.standby ||
+        count_crashes(&scenario->config) <= restart->limit) {
+        return false;
+    }
+    hazard_describe(check, KEY_HA_TYPE,
+                    "The restart policy has a limit of %u, and the faults can end the JobManager "
+                    "more often.",
+                    (unsigned)restart->limit);
+    check->finding->path = restart->file != NULL ? restart->file : check->context->config_path;
+    check->finding->line = restart->line;
+    check->finding->remedy = "Raise that limit, and give a repeated fault a count.";
+    check->finding->run_doubt =
+        "the faults can exceed the JobManager's limit on restarts, which "
+        "the runs ignore; raise that limit, and give a repeated fault a `count`";
+    return true;
+}
+
 static bool no_successor_applies(struct hazard_check *check)
 {
     const struct scenario *scenario = check->context->scenario;
@@ -581,7 +623,7 @@ static bool no_successor_applies(struct hazard_check *check)
     return describe_restart_policy(check) ||
            (scenario != NULL && !scenario->config.master.standby &&
             scenario->config.master.restart_never) ||
-           doubts_standby(check) || doubts_restart_policy(check);
+           doubts_standby(check) || doubts_restart_policy(check) || exceeds_restart_limit(check);
 }
 
 static const struct hazard no_successor = {
@@ -594,7 +636,8 @@ static const struct hazard no_successor = {
         "High availability elects a leader among the running JobManagers. It does not start one. "
         "The rule is an error for a Job, Pod, container or Compose service that is never "
         "restarted. The verdict is \"cannot tell\" if a template or `extends` hides the restart "
-        "policy, or if the job relies on a standby that only a Compose profile starts.",
+        "policy, if the faults exceed its limit, or if the job relies on a standby that only a "
+        "Compose profile starts.",
     .evidence = "Flink's documentation; simulated.",
     .remedy = "Run a standby JobManager, or let a supervisor restart the process after a failure. "
               "An application must not be restarted after a success (RUNS-AGAIN).",
