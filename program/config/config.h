@@ -374,6 +374,7 @@ struct config {
     bool loses_jvm_options; // because of a quote that the start scripts remove
     const char *unmounted;  // why its pods do not read its ConfigMap, with the remedy; or NULL
     struct config_restart restart;
+    struct config_restart worker_restart; // of the TaskManagers that are most surely restarted
     struct config_place optional_master; // a service that only a Compose profile starts
     uint32_t certain_masters;            // the replicas that need no profile
     bool is_unnamed;     // `name` is "" or was generated

@@ -45,6 +45,8 @@ static void read_properties(struct script *script, uint32_t cluster, enum config
 // Docker does not restart a container unless it is told to.
 static void follow_docker(struct config *config, const struct config_command *command)
 {
+    const bool is_master = config_command_role(command) == CONFIG_MASTER;
+    struct config_restart *restart = is_master ? &config->restart : &config->worker_restart;
     bool is_container = false;
     const char *policy = NULL;
     bool has_variable = false;
@@ -60,24 +62,23 @@ static void follow_docker(struct config *config, const struct config_command *co
         }
     }
     if (is_container && policy != NULL && config_is_one_of(policy, "always unless-stopped")) {
-        config->restart =
+        *restart =
             (struct config_restart){.kind = CONFIG_RESTART_ALWAYS,
                                     .line = command->words[0].line,
                                     .repeats = "The container is restarted after every exit"};
     } else if (is_container && policy != NULL && config_is_template(policy)) {
-        config->restart = config_restart_in_doubt(command->words[0].line, CONFIG_RESTART_TEMPLATE);
+        *restart = config_restart_in_doubt(command->words[0].line, CONFIG_RESTART_TEMPLATE);
     } else if (is_container && policy != NULL && config_restart_limit(policy) > 0) {
-        config->restart = (struct config_restart){.kind = CONFIG_RESTART_ALWAYS,
-                                                  .line = command->words[0].line,
-                                                  .limit = config_restart_limit(policy)};
+        *restart = (struct config_restart){.kind = CONFIG_RESTART_ALWAYS,
+                                           .line = command->words[0].line,
+                                           .limit = config_restart_limit(policy)};
     } else if (is_container && !has_variable && (policy == NULL || strcmp(policy, "no") == 0)) {
-        config->restart =
-            (struct config_restart){.kind = CONFIG_RESTART_NEVER,
-                                    .line = command->words[0].line,
-                                    .reason = "The container has no restart policy",
-                                    .remedy = "Add --restart on-failure to docker run."};
+        *restart = (struct config_restart){.kind = CONFIG_RESTART_NEVER,
+                                           .line = command->words[0].line,
+                                           .reason = "The container has no restart policy",
+                                           .remedy = "Add --restart on-failure to docker run."};
     }
-    if (is_container) {
+    if (is_container && is_master) {
         config->masters++;
         config->masters_place.line = command->words[0].line;
     }
@@ -121,7 +122,7 @@ static void read_command(struct script *script, uint32_t cluster,
     }
     follow_release(reader, &reader->clusters[cluster].config, command, role);
     (void)config_note_scripts(reader, command, &reader->clusters[cluster].config.unread_sql);
-    if (role == CONFIG_MASTER) {
+    if (role == CONFIG_MASTER || role == CONFIG_WORKERS) {
         follow_docker(&reader->clusters[cluster].config, command);
     }
     // The options of a container are best added to its FLINK_PROPERTIES.

@@ -188,6 +188,16 @@ static void merge_pods(struct config *all, const struct config *over)
     config_grace_merge(&all->grace, over->grace);
 }
 
+static void merge_restart(struct config_restart *all, const struct config_restart *over,
+                          const char *path)
+{
+    if (over->kind != CONFIG_RESTART_UNKNOWN &&
+        (!over->is_default || all->kind == CONFIG_RESTART_UNKNOWN)) {
+        *all = *over;
+        all->file = path;
+    }
+}
+
 struct config config_merge(struct scenario_memory *memory, const struct config *under,
                            const struct config *over)
 {
@@ -209,11 +219,8 @@ struct config config_merge(struct scenario_memory *memory, const struct config *
         all.mode = over->mode;
     }
     merge_pods(&all, over);
-    if (over->restart.kind != CONFIG_RESTART_UNKNOWN &&
-        (!over->restart.is_default || under->restart.kind == CONFIG_RESTART_UNKNOWN)) {
-        all.restart = over->restart;
-        all.restart.file = over->path;
-    }
+    merge_restart(&all.restart, &over->restart, over->path);
+    merge_restart(&all.worker_restart, &over->worker_restart, over->path);
     all.unread = over->unread != NULL ? over->unread : under->unread;
     all.kubernetes_hint = joined_hint(under, over);
     all.script = over->script.text != NULL ? over->script : under->script;
@@ -274,6 +281,10 @@ static struct config part_for(struct scenario_memory *memory, const struct confi
         part.process_namespace = CONFIG_NAMESPACE_UNSET;
         part.grace = (struct config_grace){0};
         part.restart = (struct config_restart){.kind = CONFIG_RESTART_UNKNOWN};
+    }
+    if (!config_has_role(&(struct config){.blocks = blocks, .n_blocks = part.n_blocks},
+                         CONFIG_WORKERS)) {
+        part.worker_restart = (struct config_restart){.kind = CONFIG_RESTART_UNKNOWN};
     }
     part.blocks = blocks;
     part.settings = settings;

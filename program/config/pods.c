@@ -460,6 +460,12 @@ static void follow_workers(struct config *config, const struct process *process)
         config->workers = process->replicas + (is_another ? config->workers : 0);
         config->has_default_workers = process->has_default_replicas;
         config->workers_place = process->place;
+        // A batch job can finish on any TaskManager that comes back.
+        if (!is_another || config->worker_restart.kind == CONFIG_RESTART_NEVER ||
+            (config->worker_restart.doubt != NULL &&
+             process->restart.kind != CONFIG_RESTART_NEVER)) {
+            config->worker_restart = process->restart;
+        }
     }
 }
 

@@ -193,6 +193,29 @@ static void follow_restart(struct scenario_loader *loader, const struct config *
     }
 }
 
+static void follow_worker_restart(struct scenario_loader *loader, const struct config *cluster)
+{
+    const struct config_restart *restart = &cluster->worker_restart;
+    struct scenario_node *section = scenario_node_find(loader->root, "cluster");
+    if (restart->kind != CONFIG_RESTART_NEVER || section == NULL ||
+        section->kind != SCENARIO_NODE_MAP) {
+        return;
+    }
+    const struct scenario_node *stated = scenario_node_find(section, "restart");
+    const struct scenario_evidence shown = {
+        .value = "never",
+        .clause = "nothing restarts a TaskManager",
+        .place = {restart->file != NULL ? restart->file : cluster->path, restart->line},
+        .rank = scenario_rank_of_files(loader),
+        .agrees = stated != NULL && stated->kind == SCENARIO_NODE_SCALAR &&
+                  strcmp(stated->text, "never") == 0,
+        .is_guess = restart->is_default};
+    if (scenario_merge_fact(loader, SCENARIO_FACT_WORKER_RESTART, stated, &shown)) {
+        scenario_node_remove(section, "restart");
+        scenario_follow_member(loader, section, "restart", "never", "config-file: restart policy");
+    }
+}
+
 static void merge_timeout(struct scenario_loader *loader, enum scenario_fact fact, const char *key,
                           const char *master_key, const struct scenario_flink_value *own)
 {
@@ -274,6 +297,7 @@ void scenario_follow_config(struct scenario_loader *loader, const struct scenari
         follow_process(loader, config->cluster);
         follow_grace(loader, &config->cluster->grace);
         follow_restart(loader, config->cluster);
+        follow_worker_restart(loader, config->cluster);
         follow_timeout(loader, config, SCENARIO_FACT_HEARTBEAT_TIMEOUT, "heartbeat.timeout",
                        "heartbeat-timeout");
         follow_timeout(loader, config, SCENARIO_FACT_ASK_TIMEOUT, "pekko.ask.timeout",

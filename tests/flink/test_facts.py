@@ -149,6 +149,13 @@ def restart_policy(key):
     return pair
 
 
+def worker_restart(draft, draw):
+    draft.compose(taskmanager={"restart": "no"})
+    del draft.scenario["cluster"]["restart"]
+    delay = f"{draw.randint(1, 9)} s"
+    return Pair(section(draft, "cluster"), "restart", "never", delay, "flink.yaml")
+
+
 def timeout(option, key):
     def pair(draft, draw):
         value = f"{draw.randint(20, 90)} s"
@@ -201,6 +208,7 @@ PAIRS = {
     "master.grace": [grace],
     "master.restart": [restart_policy("restart")],
     "master.replace": [restart_policy("replace")],
+    "cluster.restart": [worker_restart],
     "master.heartbeat-timeout": [timeout("heartbeat.timeout", "heartbeat-timeout")],
     "master.ask-timeout": [timeout("pekko.ask.timeout", "ask-timeout")],
     "cluster.slots": [slots],

@@ -100,6 +100,15 @@ class Restarts(ComposeCase):
             self.user.run('run', 'job.yaml', codes=(0,))
             self.user.run('run', 'job.yaml', twice, codes=(code,))
 
+    def test_the_runs_follow_the_policy_of_the_taskmanagers(self):
+        job = JOB.replace('workers: 2', 'workers: 1').replace('jobmanager', 'taskmanager')
+        for policy, code in (('restart: always', 0), ('restart: "no"', 1), ('init: true', 1),
+                             ('restart: $POLICY', 4)):
+            with self.subTest(policy):
+                self.compose(workers=policy, job=job + 'expect: {outcome: finished}\n')
+                self.user.run('run', 'job.yaml', codes=(code,))
+                self.user.run('run', 'job.yaml', '--set=cluster.restart=10s', codes=(0,))
+
     def test_an_override_can_remove_the_policy(self):
         self.compose()
         for value in '!reset null', '!reset', '!reset always':

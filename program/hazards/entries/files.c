@@ -375,10 +375,29 @@ static bool hides_storage(struct hazard_check *check)
            (context->job.is_known || hazard_decides_parallelism(check));
 }
 
+// No rule depends on that policy, and the runs do only if the job can lose its last TaskManager.
+static bool doubts_worker_restart(struct hazard_check *check)
+{
+    const struct scenario *scenario = check->context->scenario;
+    const struct config_restart *restart = &check->context->config->worker_restart;
+    if (scenario == NULL || restart->doubt == NULL || scenario->config.cluster.workers > 1 ||
+        hazard_states(scenario, "cluster.restart")) {
+        return false;
+    }
+    hazard_describe(check, KEY_RECOVERY, "%s, so the only TaskManager may not be restarted.",
+                    restart->doubt);
+    check->finding->path = restart->file != NULL ? restart->file : check->context->config_path;
+    check->finding->line = restart->line;
+    check->finding->remedy = "Pass the rendered file, or state cluster.restart.";
+    check->finding->run_doubt = "the TaskManager's restart policy is unknown; pass the rendered "
+                                "file, or add a key such as `cluster.restart: 10 s`";
+    return true;
+}
+
 static bool template_applies(struct hazard_check *check)
 {
     const struct hazard_context *context = check->context;
-    if (doubts_statement(check) || doubts_script(check)) {
+    if (doubts_statement(check) || doubts_script(check) || doubts_worker_restart(check)) {
         return true;
     }
     const char *key = scenario_flink_find_template(context->config);

@@ -44,6 +44,8 @@ static const struct scenario_fact_row rows[SCENARIO_FACTS] = {
                                .conflict = SCENARIO_CONFLICT_REJECTED},
     [SCENARIO_FACT_REPLACE] = {"master.replace", RESTART_POLICY,
                                .conflict = SCENARIO_CONFLICT_REJECTED},
+    [SCENARIO_FACT_WORKER_RESTART] = {"cluster.restart", "The restart policy of the TaskManagers",
+                                      .conflict = SCENARIO_CONFLICT_REJECTED},
     [SCENARIO_FACT_HEARTBEAT_TIMEOUT] = {"master.heartbeat-timeout",
                                          "The JobManager's `heartbeat.timeout`",
                                          .conflict = SCENARIO_CONFLICT_REJECTED},
