@@ -117,5 +117,14 @@ class Restarts(ComposeCase):
             self.assertIn('error NO-SUCCESSOR', done.stdout + done.stderr)
 
 
+class Mode(OutputCase):
+    def test_check_cannot_tell_once_the_job_leaves_batch_mode(self):
+        self.given(options={'execution.runtime-mode': 'BATCH'})
+        self.user.run('bless', 'job.yaml', '--runs=10', '--why=First.')
+        for mode, code in ('batch', 0), ('STREAMING', 4), ('AUTOMATIC', 4), (None, 4):
+            self.given(options={'execution.runtime-mode': mode})
+            self.user.run('check', 'job.yaml', codes=(code,))
+
+
 if __name__ == '__main__':
     unittest.main(verbosity=2)

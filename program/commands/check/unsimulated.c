@@ -160,6 +160,18 @@ static bool affects_recovery(const char *key)
     return row != NULL && (row->option.flags & SCENARIO_NOT_MODELLED) != 0;
 }
 
+// The runs are always those of a batch job, and Flink's default is streaming.
+static bool leaves_batch_mode(const struct config *config, const char *key)
+{
+    if (strcmp(key, "execution.runtime-mode") != 0) {
+        return false;
+    }
+    const struct config_setting *mode =
+        config != NULL ? config_find(config, CONFIG_ALL, key) : NULL;
+
+    return mode == NULL || scenario_choice_index("batch", mode->value, true) != 0;
+}
+
 // Whether the scenario gives an option that affects recovery another value than Flink's default.
 static bool is_not_modelled(const struct scenario *scenario, const char *key)
 {
@@ -186,6 +198,7 @@ void check_unsimulated_compare(struct check_unsimulated *options, const struct s
     }
     for (uint32_t cursor = 0; next_change(options, &cursor, &change);) {
         options->n_changes++;
+        options->may_affect_recovery |= leaves_batch_mode(config, change.key);
         options->may_affect_recovery |=
             affects_recovery(change.key) &&
             (find(&options->before, change.key) != NULL || is_not_modelled(scenario, change.key));
