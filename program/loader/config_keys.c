@@ -174,8 +174,10 @@ void scenario_not_modelled(struct scenario_loader *loader, const struct scenario
         list->capacity = capacity;
     }
     list->items[list->count++] = node->key;
-    scenario_warning(loader, node->key_place, "'%s' affects recovery, but Recoup does not model it",
-                     scenario_quote(loader, node->key));
+    const struct scenario_option *row = scenario_config_find(node->key);
+    const bool is_applied = row != NULL && (row->flags & SCENARIO_NOT_MODELLED) == 0;
+    scenario_warning(loader, node->key_place, "'%s' affects recovery, but Recoup does not model %s",
+                     scenario_quote(loader, node->key), is_applied ? "all its effects" : "it");
 }
 
 // A key that this version of Flink does not have, and so ignores.
