@@ -305,7 +305,10 @@ static bool is_explained(const struct model_test *t)
                             waited_in_vain(t) || (all.masters > 0 && c->engine.changes_plan) ||
                             t->result.diagnosis.incident == MODEL_INCIDENT_GLOBAL_FAILURE));
     case MODEL_JOB_TIMEOUT:
-        return c->ha.needs_latch_node && t->result.diagnosis.root == MODEL_ROOT_LEADER_LATCH;
+        // Flink starts the copies of one check only together, and they can outnumber the slots.
+        return (c->ha.needs_latch_node && t->result.diagnosis.root == MODEL_ROOT_LEADER_LATCH) ||
+               (c->profile != RECOUP_PROFILE_HARDENED && c->speculation.attempts_max > 2 &&
+                t->result.diagnosis.root == MODEL_ROOT_SPECULATION_SLOTS);
     case MODEL_JOB_SUSPENDED: // the faults stop, and lost processes come back
     case MODEL_JOB_RUNNING:
         break;
