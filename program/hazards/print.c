@@ -299,8 +299,11 @@ static void print_suppression(const struct hazard_finding *finding, struct util_
 void hazard_print_finding(const struct hazard_context *context,
                           const struct hazard_finding *finding, struct util_page *page)
 {
-    util_shown(page->text, finding->path);
-    util_text_format(page->text, ":%" PRIu32 ": %s %s: %s\n", finding->line,
+    if (finding->path != NULL) {
+        util_shown(page->text, finding->path);
+        util_text_format(page->text, ":%" PRIu32 ": ", finding->line);
+    }
+    util_text_format(page->text, "%s %s: %s\n",
                      finding->accepted != NULL ? "accepted"
                                                : hazard_severity_name(finding->severity),
                      finding->hazard->name, finding->hazard->title);

@@ -119,10 +119,12 @@ static void add_not_modelled(const struct advice *advice, struct document *docum
 static void add_warnings(const struct advice *advice, struct document *document)
 {
     const struct scenario_overrides *overrides = advice->job.input.overrides;
+    const bool is_recorded =
+        overrides != NULL && overrides->text != NULL && advice->job.scenario.cluster == NULL;
     struct util_text text = {0};
     struct util_page page;
 
-    if (overrides != NULL && overrides->text != NULL && advice->job.scenario.cluster == NULL) {
+    if (is_recorded) {
         document_format(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS,
                         "Only the Flink options in the recorded job are known. For advice on your "
                         "cluster's configuration, pass it with --config: a file, or the URL of "
@@ -141,10 +143,14 @@ static void add_warnings(const struct advice *advice, struct document *document)
     }
     util_page_init(&page, &text, &(struct util_style){.width = 80});
     for (uint32_t i = 0; i < advice->risks.n_findings; i++) {
-        if (advice_is_blocking(advice, &advice->risks.findings[i])) {
+        struct hazard_finding risk = advice->risks.findings[i];
+
+        if (advice_is_blocking(advice, &risk)) {
+            // The position would be in the scenario that was made from the record.
+            risk.path = is_recorded ? NULL : risk.path;
             document_format(document, DOCUMENT_LEAD, DOCUMENT_ALWAYS, "%s",
-                            lead_of_blocker(advice->risks.findings[i].held_by));
-            hazard_print_finding(&advice->job.context, &advice->risks.findings[i], &page);
+                            lead_of_blocker(risk.held_by));
+            hazard_print_finding(&advice->job.context, &risk, &page);
             advice_add_page(&page, document);
         }
     }

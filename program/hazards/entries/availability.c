@@ -654,7 +654,8 @@ static bool local_disk_applies(struct hazard_check *check)
     // The runs let every JobManager read that disk, even after the loss of its node.
     if (scenario != NULL && !hazard_names_storage(scenario)) {
         check->finding->remedy = "Use shared storage. If every host mounts this path, add "
-                                 "`storage: nfs`. If there is only one host, add `storage: posix`.";
+                                 "`storage: nfs` or pass `--set storage=nfs`. For a single host, "
+                                 "that value is posix.";
         check->finding->run_doubt =
             "the next JobManager may be unable to read the local " KEY_STORAGE_DIR
             "; add `storage: nfs` for a shared mount, or `storage: posix` for a single host";
