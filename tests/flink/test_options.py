@@ -30,6 +30,8 @@ job:
 """
 HEAD = 'apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\nmetadata: {name: c}\nspec:\n'
 FIRST_LINE = 8
+SPECULATES = {'execution.batch.speculative.enabled': 'true',
+              'jobmanager.adaptive-batch-scheduler.speculative.enabled': 'true'}  # in Flink 1.16
 
 
 def amount(text):
@@ -99,8 +101,10 @@ class Options(unittest.TestCase):
         for version in VERSIONS:
             keys = {*self.table, *(key for key in names(version)
                                    if key.startswith(CHECKED_PREFIXES))}
+            # The operator reads its own options, whatever Flink's version.
             self.assertEqual(self.reported('UNKNOWN-KEY', version, dict.fromkeys(sorted(keys), 1)),
-                             keys - names(version).keys(), version)
+                             {key for key in keys - names(version).keys()
+                              if not key.startswith('kubernetes.operator.')}, version)
 
     def test_a_patch_release_can_add_an_option(self):
         for version, patch, is_ignored in [('1.20', '.1', True), ('2.0', '.1', False),
@@ -146,7 +150,10 @@ class Options(unittest.TestCase):
                      for key, kind in typed.items()}
             words = {word for kind in typed.values() if '|' in kind for word in kind.split('|')}
             for value in ('banana', 'true', '20 s', '1600 mb', 'Ng', *sorted(words)):
-                self.assertEqual(self.reported('BAD-VALUE', version, dict.fromkeys(typed, value)),
+                # Flink reads the options of the detector only for speculative execution.
+                detector = {key: value for key in typed if key.startswith('slow-task-detector.')}
+                self.assertEqual(self.reported('BAD-VALUE', version, dict.fromkeys(typed, value)) |
+                                 self.reported('BAD-VALUE', version, detector | SPECULATES),
                                  {key for key, kind in typed.items() if not fits(value, kind)},
                                  (version, value))
 

@@ -32,8 +32,11 @@ def simulate(scenario, config, faults, *sets):
         [os.environ['RECOUP'], 'run', scenario, '--config', config, '--set', f'faults=[{faults}]',
          *(word for one in sets for word in ('--set', one)), '--runs', str(SEEDS), '--format',
          'json'], capture_output=True, text=True, check=False)
-    assert done.returncode in (0, 1), done.stderr
-    return json.loads(done.stdout)['runs']
+    assert done.returncode in (0, 1, 4), done.stderr
+    result = json.loads(done.stdout)
+    # The recorded clusters had one host, which their configurations do not show.
+    assert all('LOCAL-DISK' in doubt for doubt in result['doubts']), result['doubts']
+    return result['runs']
 
 
 def simulate_setting(run):
