@@ -30,6 +30,7 @@ job:
 """
 HEAD = 'apiVersion: flink.apache.org/v1beta1\nkind: FlinkDeployment\nmetadata: {name: c}\nspec:\n'
 FIRST_LINE = 8
+TUNES_COPIES = r'slow-task-|.*speculative\.(?!enabled)'
 SPECULATES = {'execution.batch.speculative.enabled': 'true',
               'jobmanager.adaptive-batch-scheduler.speculative.enabled': 'true'}  # in Flink 1.16
 
@@ -150,10 +151,13 @@ class Options(unittest.TestCase):
                      for key, kind in typed.items()}
             words = {word for kind in typed.values() if '|' in kind for word in kind.split('|')}
             for value in ('banana', 'true', '20 s', '1600 mb', 'Ng', *sorted(words)):
-                # Flink reads the options of the detector only for speculative execution.
-                detector = {key: value for key in typed if key.startswith('slow-task-detector.')}
-                self.assertEqual(self.reported('BAD-VALUE', version, dict.fromkeys(typed, value)) |
-                                 self.reported('BAD-VALUE', version, detector | SPECULATES),
+                # The switch of speculative execution decides which other values Flink accepts.
+                batches = ({key: value for key in typed if key not in SPECULATES},
+                           {key: value for key in typed if key in SPECULATES},
+                           {key: value for key in typed if re.match(TUNES_COPIES, key)} |
+                           SPECULATES)
+                self.assertEqual({key for options in batches
+                                  for key in self.reported('BAD-VALUE', version, options)},
                                  {key for key, kind in typed.items() if not fits(value, kind)},
                                  (version, value))
 
