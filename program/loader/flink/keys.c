@@ -461,8 +461,23 @@ const struct scenario_flink_key *scenario_flink_keys_at(uint32_t index)
     return &rows[index];
 }
 
+// Most keys that are looked up have no row, so this runs for every row.
+static bool is_old_name(const struct scenario_flink_key *row, const char *key, size_t size)
+{
+    for (const char *name = row->old; name != NULL;) {
+        if (name[0] == key[0] && strcspn(name, "|") == size && memcmp(name, key, size) == 0) {
+            return true;
+        }
+        name = strchr(name, '|');
+        name = name != NULL ? name + 1 : NULL;
+    }
+    return false;
+}
+
 const struct scenario_flink_key *scenario_flink_keys_find(const char *key)
 {
+    const size_t size = strlen(key);
+
     for (uint32_t i = 0; i < scenario_flink_keys_count(); i++) {
         // The rules look up hundreds of keys per point, and the first letter excludes most rows.
         if (rows[i].option.key[0] == key[0] && strcmp(rows[i].option.key, key) == 0) {
@@ -470,9 +485,7 @@ const struct scenario_flink_key *scenario_flink_keys_find(const char *key)
         }
     }
     for (uint32_t i = 0; i < scenario_flink_keys_count(); i++) {
-        // Searching the whole list is much faster than splitting it.
-        if (rows[i].old != NULL && strstr(rows[i].old, key) != NULL &&
-            scenario_choice_index(rows[i].old, key, false) >= 0) {
+        if (is_old_name(&rows[i], key, size)) {
             return &rows[i];
         }
     }
