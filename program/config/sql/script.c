@@ -229,7 +229,7 @@ static void warn_if_idle(struct config_reader *reader)
         first = sql_next_statement(first);
     }
     if (*first.at == '\0') {
-        config_complain(reader, false, 0, 0,
+        config_complain(reader, false, 1, 1,
                         "this script submits no job and sets no option; without an INSERT, its "
                         "sink is unknown");
     }
