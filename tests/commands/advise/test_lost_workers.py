@@ -328,6 +328,7 @@ class RealRuns(Case):
             action = self.FAULTS[fault['type']].format(**fault)
             done = self.user.run(
                 'run', f"{run['job']}.yaml", '--config', wide / run['job'] / run['config'],
+                '--set', 'storage=posix',
                 '--set', 'master.pid-1=false', '--set', 'master.replace=15s', '--set',
                 f"faults=[{{at: {fault['at_s']} s, {action}}}]", '--runs', 200, '--format', 'json',
                 codes=(0, 1))
