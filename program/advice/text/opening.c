@@ -363,7 +363,7 @@ static void describe_wrong_output(const struct advice *advice, struct util_text 
     free(verb);
     if (!has_right_choice(advice)) {
         util_text_add(text, has_safer_choice(advice, worst)
-                                ? ", and the fixes against that do harm after other failures"
+                                ? ", because the fixes against that are left out"
                                 : ", and no fix prevents that");
     }
     describe_cause(&advice->effects[worst].recommended.outcomes, true, text);
