@@ -2,7 +2,7 @@
 #
 # The targets have the same dependencies as the folders; see docs/internals/architecture.md.
 cmake_minimum_required(VERSION 4.4)
-project(recoup VERSION 0.16.0 LANGUAGES NONE)
+project(recoup VERSION 0.17.0 LANGUAGES NONE)
 if(SKBUILD AND NOT SKBUILD_PROJECT_VERSION VERSION_EQUAL PROJECT_VERSION)
     message(FATAL_ERROR "pyproject.toml and CMakeLists.txt must have the same version")
 endif()
