@@ -325,9 +325,6 @@ const struct advise_rates *advise_variant_rates(const struct advise_job *job,
 void advise_variant_overrides(const struct advise_job *job, const struct advise_variant *variant,
                               struct hazard_overrides *overrides)
 {
-    if (variant->lacks_faults) {
-        hazard_overrides_add(overrides, "faults=[]");
-    }
     for (uint32_t i = 0; i < job->base.n_sets; i++) {
         hazard_overrides_add(overrides, "%s", job->base.sets[i]);
     }
@@ -353,6 +350,10 @@ void advise_variant_overrides(const struct advise_job *job, const struct advise_
     if (variant->compacts) {
         advise_add_compaction(&job->scenario.config, overrides);
     }
+    // The job's own overrides can add faults, or change one by its index.
+    if (variant->lacks_faults) {
+        hazard_overrides_add(overrides, "faults=[]");
+    }
     if (variant->set != NULL) {
         hazard_overrides_add(overrides, "%s", variant->set);
     }
@@ -372,7 +373,6 @@ static bool is_replaced(const struct hazard_overrides *overrides, uint32_t index
 
 char *advise_variant_options(const struct advise_job *job, const struct advise_variant *variant)
 {
-    const uint32_t first_base = variant->lacks_faults ? 1 : 0;
     struct hazard_overrides sets = {0};
     struct util_text text = {0};
     struct util_json json;
@@ -383,7 +383,7 @@ char *advise_variant_options(const struct advise_job *job, const struct advise_v
     for (uint32_t i = 0; i < sets.n_sets; i++) {
         struct util_text set = {0};
 
-        if ((i < first_base || i >= first_base + job->n_common) && !is_replaced(&sets, i)) {
+        if (i >= job->n_common && !is_replaced(&sets, i)) {
             scenario_set_redact(&set, sets.sets[i]);
             const size_t size = strcspn(util_text_string(&set), "=");
 
