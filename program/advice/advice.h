@@ -153,6 +153,7 @@ struct advice {
     enum advice_row_id chosen;
     enum advice_row_id with_duplicates; // the choice if the user accepted them
     bool asks_to_decide;                // see advice_asks_to_decide
+    bool is_wrong_anyway;               // see advice_is_wrong_anyway
     bool prefers_compaction;            // that row would be chosen over `chosen`
     // A comment that suppresses RECOVERY-OFF and so holds fixes back, or NULL.
     const struct config_allowance *holding_comment;
@@ -247,7 +248,8 @@ bool advice_offers_duplicates(const struct advice *advice);
 // Whether the owner must decide between the rows `chosen` and `with_duplicates`, because the second
 // one adds wrong output, but fails far less often or costs far less.
 bool advice_asks_to_decide(const struct advice *advice);
-// Whether the job finishes with wrong output even without a failure.
+// Whether the job finishes with wrong output even without a failure, and without the scenario's
+// own faults.
 bool advice_is_wrong_anyway(const struct advice *advice);
 // The status of the answer. It describes the row `chosen`, even if the owner must decide.
 enum ranking_status advice_status(const struct advice *advice);

@@ -121,7 +121,7 @@ bool advice_adds_output(struct advice *advice, const struct hazard_report *plan,
 
 bool advice_is_wrong_anyway(const struct advice *advice)
 {
-    return advice->rows[ADVICE_CURRENT].counts[NONE].silent > 0;
+    return advice->is_wrong_anyway;
 }
 
 static bool damages_output(const struct hazard_context *context, const struct hazard *rule)

@@ -191,6 +191,22 @@ void advice_fill_row(struct advice *advice, struct advise_variant variant, struc
                                     row->cells.of[NONE]);
 }
 
+// The type NONE keeps some of the scenario's faults, such as a history. Wrong output after those
+// does not show that the job has any without a failure.
+static bool is_wrong_without_faults(struct advice *advice, const struct advice_row *row)
+{
+    const struct advise_variant variant = {.plan = &row->plan, .lacks_faults = true};
+    struct choice_cell counts[SCENARIO_FAILURE_COUNT];
+
+    if (row->counts[NONE].silent == 0) {
+        return false;
+    }
+    const struct advise_cells cells = advice_simulate_row(advice, variant, ADVISE_ONLY(NONE));
+
+    count_cells(advice, &cells, counts);
+    return counts[NONE].silent > 0;
+}
+
 // Equal options have the same cells, which are simulated only once.
 void advice_measure_row(struct advice *advice, enum advice_row_id id)
 {
@@ -200,6 +216,9 @@ void advice_measure_row(struct advice *advice, enum advice_row_id id)
     advice_fill_row(
         advice, (struct advise_variant){.plan = &row->plan, .compacts = id == ADVICE_COMPACTED},
         row);
+    if (id == ADVICE_CURRENT) {
+        advice->is_wrong_anyway = is_wrong_without_faults(advice, row);
+    }
     row->is_repeated = false;
     row->rare_output_types = 0;
     row->step = CHOICE_NOT_COMPARED;

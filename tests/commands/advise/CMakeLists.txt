@@ -42,6 +42,8 @@ recoup_sample(cases 2 8 66)
 recoup_test(advice.steps_property IN release COST 30 PYTHON steps_property.py ${cases})
 recoup_sample(cases 2 8 96)
 recoup_test(advice.choice_property IN quick release COST 30 PYTHON choice_property.py ${cases})
+recoup_sample(cases 4 6 60)
+recoup_test(advice.own_faults_property IN release COST 5 PYTHON own_faults_property.py ${cases})
 recoup_test(fleet.exceptions IN quick sanitized COST 10 PYTHON test_fleet_exceptions.py ${recoup})
 recoup_test(fleet.folders IN release COST 30 PYTHON test_fleet.py ${recoup} ${PROJECT_SOURCE_DIR})
 # The program is compared with itself. Job 10 has Flink's defaults and a committer.
