@@ -102,6 +102,7 @@ static struct comparison_objection find_objection(const struct comparison *c, ui
 
         if (sweep_findings_read(&findings, c->grid, point->stored_label)) {
             found.blocking = findings.of_files.blocking_rule;
+            found.limits_duplicates = findings.limits_duplicates;
             found.damage =
                 found.damage != NULL ? found.damage : find_damage(part, point, &findings);
             found.setting = found.setting != NULL ? found.setting : findings.rejecting_rule;

@@ -9,10 +9,11 @@
 
 #define COMPARISON_FILES_MAX 16u // each is rated against all others
 
-struct comparison_objection {     // what the rules say of a file; each may be NULL
+struct comparison_objection {      // what the rules say of a file; each rule may be NULL
     const struct hazard *blocking; // no job starts, so its runs show nothing
     const struct hazard *damage;   // makes the output wrong, and no file accepts that
     const struct hazard *setting; // that rules out one of its values, as in any other sweep
+    bool limits_duplicates;       // a comment accepts only those of the job as written
 };
 
 // A file is the index of a value on the axis, and a case that of a condition.

@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "database/query.h"
 #include "hazards/catalogue.h"
@@ -132,6 +133,28 @@ static void judge_runs(const struct grid *grid, const struct grid *part,
     scenario_release(&expected);
 }
 
+// Otherwise, the best file would seem to cause the failures that it only leaves.
+static void mention_old_failures(const struct grid *part, const struct grid_point *point,
+                                 struct run_judgement *judgement)
+{
+    if (part->current == GRID_NONE || point->is_current) {
+        return;
+    }
+    const uint32_t failed = ranking_count(&part->points[part->current]).failed;
+
+    for (uint32_t i = 0; failed > 0 && i < judgement->n_entries; i++) {
+        struct run_entry *entry = &judgement->entries[i];
+
+        if (entry->kind == RUN_ENTRY_MISSED && strstr(entry->text, RUN_FAILED_RUNS) != NULL) {
+            char *text =
+                util_format("%s, and %" PRIu32 " with the job as written", entry->text, failed);
+
+            free(entry->text);
+            entry->text = text;
+        }
+    }
+}
+
 static void judge_point(struct selection *selection, const struct grid *part,
                         const struct grid_point *point, struct run_judgement *judgement)
 {
@@ -140,6 +163,9 @@ static void judge_point(struct selection *selection, const struct grid *part,
     selection->is_judged = sweep_findings_read(&findings, selection->grid, point->stored_label);
     if (selection->is_judged) {
         judge_runs(selection->grid, part, point, &findings, judgement);
+    }
+    if (selection->comparison.grid != NULL) {
+        mention_old_failures(part, point, judgement);
     }
     sweep_findings_release(&findings);
 }

@@ -230,11 +230,40 @@ static void add_varied_answer(const struct selection *selection, struct document
     add_bad_runs(selection, document);
 }
 
+static bool has_all_failure_types(const struct selection *selection)
+{
+    unsigned missing = 0;
+
+    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
+        missing |= scenario_failure_info(type)->action != NULL ? 1u << type : 0;
+    }
+    for (uint32_t c = 0; c < selection->grid->n_conditions; c++) {
+        const struct grid_setup *setup = &selection->rankings[c].setup;
+
+        missing &= setup->adds_failure ? ~(1u << setup->failure) : ~0u;
+    }
+    return missing == 0;
+}
+
+// `check` tests a limit under every failure type. Restarts, for example, add no duplicates after a
+// crash, but do after a TaskManager loss.
+static void describe_untested_limit(const struct selection *selection, struct util_text *text)
+{
+    const struct comparison *c = &selection->comparison;
+
+    if (c->best != GRID_NONE && c->best != c->base && c->objections[c->best].limits_duplicates &&
+        !has_all_failure_types(selection)) {
+        util_text_add(text, " After another type of failure, it may exceed the limit on SINK-TWICE "
+                            "and fail recoup check. Test that first with --failure all.");
+    }
+}
+
 static void add_compared_answer(const struct selection *selection, struct document *document)
 {
     struct util_text text = {0};
 
     comparison_describe_best(&selection->comparison, &text);
+    describe_untested_limit(selection, &text);
     comparison_describe_reasons(&selection->comparison, &text);
     selection_describe_assumptions(selection, &text);
     document_add(document, DOCUMENT_ANSWER, DOCUMENT_ALWAYS, NULL, &text);
@@ -355,21 +384,6 @@ static void add_notes(const struct selection *selection, struct document *docume
                  selection_has_often_idle_fault(selection->grid) ? DOCUMENT_ALWAYS
                                                                  : DOCUMENT_VERBOSE,
                  "Faults", &text);
-}
-
-static bool has_all_failure_types(const struct selection *selection)
-{
-    unsigned missing = 0;
-
-    for (enum scenario_failure_type type = 0; type < SCENARIO_FAILURE_COUNT; type++) {
-        missing |= scenario_failure_info(type)->action != NULL ? 1u << type : 0;
-    }
-    for (uint32_t c = 0; c < selection->grid->n_conditions; c++) {
-        const struct grid_setup *setup = &selection->rankings[c].setup;
-
-        missing &= setup->adds_failure ? ~(1u << setup->failure) : ~0u;
-    }
-    return missing == 0;
 }
 
 // The verdict on an advice covers all failure types.

@@ -159,6 +159,20 @@ class Comparison(Case):
                                          codes=(0, 1)).stdout
                     self.assertNotRegex(said, r'Recommended: .*config-file=a\b')
 
+    def test_the_answer_has_an_untested_limit_and_the_failures_of_today(self) -> None:
+        own = UNFIXED + '# recoup: limit SINK-TWICE until 2999-01-01, they do harm\n'
+        self.user.write('flink.yaml', own)
+        self.user.write('a.yaml', f'{own}{PAUSE}: 1 s\n')
+        words = ('job.yaml', '--vary=config-file=a.yaml', '--runs=12')
+        self.assertRegex(unwrapped(self.sweep(*words)),
+                         r'^a.yaml is best after [^.]*\. After another type of failure, it may '
+                         'exceed the limit on SINK-TWICE')
+        (self.user.folder / 'study.db').unlink()
+        screen = unwrapped(self.sweep(*words, '--failure=all'))
+        self.assertNotIn('may exceed the limit', screen)
+        self.assertRegex(screen, r'Fail: (\d+) of 12 runs fail or hang with [^.]*, and \1 with the '
+                                 'job as written')
+
     def test_no_objective_selects_a_value_that_fails_the_sweep(self) -> None:
         self.user.write('job.yaml', OVERWRITING_JOB)
         self.sweep_file({'min-pause': '1 s, 10 s, 1 min'}, runs=12)
