@@ -648,7 +648,7 @@ static void print_other_places(const struct printer *p)
         "Also set in every client with its own configuration (flink run, SQL client)");
     if (print_elsewhere(
             p, HAZARD_CLIENT, true,
-            "Set for the batch job alone (flink run -D, SQL SET), not for streaming jobs")) {
+            "Set for each batch job alone (flink run -D, SQL SET), not for streaming jobs")) {
         remark(p, "Set these first. lint still reports their rules, as it cannot see the jobs.");
     }
 }

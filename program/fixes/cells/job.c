@@ -19,6 +19,43 @@
 
 // --- loading -------------------------------------------------------------------------------------
 
+// Whether a scenario's files begin with those of a configuration.
+static bool extends_config(const struct config *own, const struct config *given)
+{
+    if (own == NULL || own->n_overlays < given->n_overlays || strcmp(own->name, given->name) != 0) {
+        return false;
+    }
+    const struct config_include *first = own->texts;
+
+    while (first->next != NULL) {
+        first = first->next;
+    }
+    bool extends = util_is_same_file(first->path, given->path);
+
+    for (uint32_t i = 0; extends && i < given->n_overlays; i++) {
+        extends = util_is_same_file(own->overlays[i], given->overlays[i]);
+    }
+    return extends;
+}
+
+// Whether a scenario or one of its overlays had an option that a job can set, and now lacks it.
+static bool loses_job_option(const struct config *original, const struct config *used)
+{
+    for (uint32_t i = 0; original != NULL && i < original->n_settings; i++) {
+        const struct config_setting *setting = &original->settings[i];
+        const struct config_block *block = &original->blocks[setting->block];
+        const char *key = scenario_flink_name(setting->key);
+
+        if ((block->wrapper == CONFIG_WRAPPER_SCENARIO || block->file != NULL) &&
+            config_key_scope(key) < CONFIG_FOR_JOBMANAGER &&
+            scenario_flink_keys_find(key) != NULL &&
+            !scenario_flink_value(used, scenario_flink_reader(used, key), key).is_set) {
+            return true;
+        }
+    }
+    return false;
+}
+
 // `original` is the job's scenario as written, or zeroed if that is invalid on its own.
 static void find_base(struct advise_job *job, const struct scenario *original)
 {
@@ -37,7 +74,9 @@ static void find_base(struct advise_job *job, const struct scenario *original)
         (void)snprintf(job->note, sizeof(job->note),
                        "The advice is for Flink, so these runs do not use the profile hardened.");
     }
-    if (job->input.config != NULL) {
+    // A fleet requires a configuration, so it has no other way to advise its jobs as written.
+    job->keeps_own_options = job->input.is_in_fleet && extends_config(original->cluster, config);
+    if (job->input.config != NULL && !job->keeps_own_options) {
         hazard_overrides_add_config(config, job->input.config_path, &job->base);
     }
     if (scenario_flink_recovers_nothing(stated)) {
@@ -216,6 +255,7 @@ enum advise_status advise_job_open(struct advise_job *job, const struct advise_i
                 job->input.rates.period_ns = job->scenario.config.history.every_ns;
             }
             note_storage(job, &original);
+            job->loses_own_options = loses_job_option(original.flink, job->scenario.flink);
         }
         scenario_release(&original);
     }

@@ -114,6 +114,9 @@ struct advise_job {
     struct scenario scenario;     // with its own faults
     struct hazard_context context;
     char note[160]; // where the configuration contradicts the scenario, or ""
+    // In a fleet: its files extend the given configuration, so it runs as written.
+    bool keeps_own_options;
+    bool loses_own_options; // the given configuration replaces options of its scenario or overlays
     bool replaces_profile; // the scenario states `hardened`, but the runs are of Flink
     // An axis changes a key of the failure itself, as "faults.0.at" does in a job without faults.
     bool varies_failure;

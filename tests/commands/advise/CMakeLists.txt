@@ -45,6 +45,8 @@ recoup_test(advice.choice_property IN quick release COST 30 PYTHON choice_proper
 recoup_sample(cases 4 6 60)
 recoup_test(advice.own_faults_property IN release COST 5 PYTHON own_faults_property.py ${cases})
 recoup_test(fleet.exceptions IN quick sanitized COST 10 PYTHON test_fleet_exceptions.py ${recoup})
+recoup_test(fleet.own_options IN quick sanitized COST 12
+    PYTHON test_fleet_own_options.py ${recoup})
 recoup_test(fleet.folders IN release COST 30 PYTHON test_fleet.py ${recoup} ${PROJECT_SOURCE_DIR})
 # The program is compared with itself. Job 10 has Flink's defaults and a committer.
 recoup_test(advice.quality IN release COST 20

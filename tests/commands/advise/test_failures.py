@@ -230,7 +230,7 @@ cluster:''').replace('inputs: [{from: scan}]', 'output: 1 kb, inputs: [{from: sc
                    if line['for_job']}
         self.assertEqual(for_job, {AUTO, 'parallelism.default', RESTART,
                                    BACKOFF + 'attempts-before-reset-backoff'})
-        self.assertEqual(self.text('lint', '--config', name).count('for the batch job alone'), 2)
+        self.assertEqual(self.text('lint', '--config', name).count('batch job alone'), 2)
         self.user.paste(self.user.run('advise', '--config', name).stdout, name)
         self.assertNotRegex(self.user.read(name), r'restart-strategy|parallelism\b(?!-m)')
         self.assertEqual(set(self.user.lint(name)), {'STORE-HANG', 'NO-RESTART', 'FORWARD-EDGE'})
@@ -395,7 +395,7 @@ spec:
         self.user.write('config.yaml', self.SESSION)
         before_ns = self.duration_ns()
         screen = self.screen()
-        self.assertNotIn('for the batch job alone', screen)
+        self.assertNotIn('batch job alone', screen)
         self.user.paste(screen, 'config.yaml')
         cluster, job = self.user.read('config.yaml').split('---')
         self.assertIn(AUTO, job)

@@ -138,8 +138,8 @@ class Fleet(unittest.TestCase):
         self.assertNotIn(recovery, [x['key'] for x in answer['lines']])
         (exception,) = answer['exceptions']
         self.assertEqual(exception['job'], 'long.yaml')
-        self.assertIn({'key': recovery, 'value': 'true', 'needs_own_cluster': False},
-                      exception['lines'])
+        self.assertIn({'key': recovery, 'value': 'true', 'rule': 'RECOVERY-OFF', 'place': None,
+                       'needs_own_cluster': False}, exception['lines'])
         self.assertLess(answer['month_with_lines']['lost_work_ns'],
                         answer['month_today']['lost_work_ns'] / 2)
 

@@ -71,7 +71,7 @@ class User:
     @staticmethod
     def job_options(screen):
         """The options that the screen asks to set for the batch job alone, as overrides."""
-        snippet = re.search(r'^Set for the batch job alone .*:\n((?:.+\n)+)', screen,
+        snippet = re.search(r'^Set for each batch job alone .*:\n((?:.+\n)+)', screen,
                             re.MULTILINE)
         return ['--set=config.' + line.replace(': ', '=', 1)
                 for line in without_comments(snippet[1] if snippet else '').splitlines()]

@@ -64,6 +64,7 @@ struct fleet_facts {
     struct hazard_job properties;
     char identity[DATABASE_KEY_SIZE]; // by database_job_identity
     char message[FLEET_MESSAGE_SIZE];
+    char doubt[FLEET_MESSAGE_SIZE]; // why the figures of a simulated job may be wrong, or ""
 };
 
 struct fleet_job {
@@ -72,6 +73,7 @@ struct fleet_job {
     int64_t modified_ns;
     struct fleet_facts facts;
     char *scenario;           // imported from a recording; NULL: the file is a scenario
+    struct fleet_own_options own_options;
     struct fleet_decision *decision; // of its own advice; NULL until that is known
     bool takes_shared;               // the options of the fleet's advice, and not its own
     struct fleet_case *cases; // by configuration; NULL until all are simulated

@@ -78,6 +78,16 @@ static const struct hazard_option **list_options(const struct hazard_report *pla
     return options;
 }
 
+static const char *rule_of(const struct hazard_report *plan, const struct hazard_option *option)
+{
+    const struct hazard_finding *finding = plan->findings;
+
+    while (option >= finding->fix.options + finding->fix.n_options) {
+        finding++;
+    }
+    return finding->hazard->name;
+}
+
 void fleet_decision_write(const struct advice *advice, struct util_text *bytes)
 {
     struct fleet_decision head;
@@ -97,10 +107,11 @@ void fleet_decision_write(const struct advice *advice, struct util_text *bytes)
     }
     util_text_bytes(bytes, (const char *)&head, sizeof(head));
     for (uint32_t i = 0; i < head.n_options; i++) {
-        struct fleet_option option = {{0}, {0}};
+        struct fleet_option option = {{0}, {0}, {0}};
 
         (void)snprintf(option.key, sizeof(option.key), "%s", options[i]->key);
         (void)snprintf(option.value, sizeof(option.value), "%s", options[i]->value);
+        (void)snprintf(option.rule, sizeof(option.rule), "%s", rule_of(&advice->plan, options[i]));
         util_text_bytes(bytes, (const char *)&option, sizeof(option));
     }
     for (uint32_t i = 0; i < sets.n_sets; i++) {
@@ -128,6 +139,7 @@ struct fleet_decision *fleet_decision_read(const void *bytes, size_t size)
     for (uint32_t i = 0; i < head.n_options; i++) {
         decision->options[i].key[HAZARD_VALUE_SIZE - 1] = '\0';
         decision->options[i].value[HAZARD_VALUE_SIZE - 1] = '\0';
+        decision->options[i].rule[HAZARD_VALUE_SIZE - 1] = '\0';
     }
     return decision;
 }
@@ -223,6 +235,7 @@ static bool is_own_choice(const struct fleet_decision *decision, const char *key
 }
 
 void fleet_decision_adapt_plan(const struct fleet_decision *decision,
+                               const struct fleet_own_options *own_options,
                                const struct hazard_report *shared, struct hazard_report *plan)
 {
     for (uint32_t i = 0; i < shared->n_findings; i++) {
@@ -233,7 +246,8 @@ void fleet_decision_adapt_plan(const struct fleet_decision *decision,
         for (uint32_t k = 0; k < fix->n_options; k++) {
             struct hazard_option option = fix->options[k];
 
-            if (is_own_choice(decision, option.key)) {
+            if (is_own_choice(decision, option.key) ||
+                fleet_own_options_find(own_options, option.key) != NULL) {
                 const char *own = value_of(decision, option.key);
 
                 if (own == NULL) {
@@ -275,6 +289,7 @@ bool fleet_decision_fits_plan(const struct fleet_decision *decision,
 }
 
 struct fleet_difference *fleet_decision_compare(const struct fleet_decision *decision,
+                                                const struct fleet_own_options *own_options,
                                                 const struct hazard_report *plan, bool takes_plan,
                                                 uint32_t *n)
 {
@@ -286,14 +301,23 @@ struct fleet_difference *fleet_decision_compare(const struct fleet_decision *dec
     *n = 0;
     for (const struct fleet_option *own = decision->options;
          own < decision->options + decision->n_options; own++) {
-        if (!is_covered(own, options, n_shared, takes_plan && !is_own_choice(decision, own->key))) {
-            differences[(*n)++] = (struct fleet_difference){.key = own->key, .value = own->value};
+        const char *place = fleet_own_options_find(own_options, own->key);
+
+        if (place != NULL ||
+            !is_covered(own, options, n_shared, takes_plan && !is_own_choice(decision, own->key))) {
+            differences[(*n)++] = (struct fleet_difference){
+                .key = own->key, .value = own->value, .rule = own->rule, .place = place};
         }
     }
     for (uint32_t i = 0; i < n_shared; i++) {
-        if ((!takes_plan || is_own_choice(decision, options[i]->key)) &&
-            value_of(decision, options[i]->key) == NULL) {
-            differences[(*n)++] = (struct fleet_difference){.key = options[i]->key};
+        const char *key = options[i]->key;
+        // The job's own files override the cluster's options, but not one that it is given.
+        const bool is_unwanted = fleet_own_options_find(own_options, key) != NULL
+                                     ? options[i]->is_for_job
+                                     : !takes_plan || is_own_choice(decision, key);
+
+        if (is_unwanted && value_of(decision, key) == NULL) {
+            differences[(*n)++] = (struct fleet_difference){.key = key};
         }
     }
     free((void *)options);

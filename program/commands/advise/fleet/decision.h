@@ -5,6 +5,7 @@
 #define RECOUP_COMMANDS_ADVISE_FLEET_DECISION_H
 
 #include "advice/outcome.h"
+#include "commands/advise/fleet/own_options.h"
 
 // Jobs of one kind can share their options, if they also withhold the same fixes.
 enum fleet_kind {
@@ -20,6 +21,7 @@ enum fleet_kind {
 struct fleet_option {
     char key[HAZARD_VALUE_SIZE];
     char value[HAZARD_VALUE_SIZE];
+    char rule[HAZARD_VALUE_SIZE]; // whose fix it is
 };
 
 struct fleet_decision { // plain data: it is copied between processes, and stored
@@ -34,6 +36,8 @@ struct fleet_decision { // plain data: it is copied between processes, and store
 struct fleet_difference {
     const char *key;
     const char *value; // NULL: the shared option is to be left out
+    const char *rule;  // whose fix the value is
+    const char *place; // where the job's own files set the option; or NULL
     bool needs_own_cluster; // a job cannot make this change on a session cluster
 };
 
@@ -53,16 +57,19 @@ bool fleet_decision_is_more_cautious(const struct fleet_decision *a,
                                      const struct fleet_decision *b);
 // Returns the default parallelism that a decision sets, or 0.
 uint32_t fleet_decision_parallelism(const struct fleet_decision *decision);
-// Copies a shared plan into an empty one, with the job's own default parallelism.
+// Copies a shared plan into an empty one. The job's own advice decides on its default parallelism,
+// and on the options in its own files.
 void fleet_decision_adapt_plan(const struct fleet_decision *decision,
+                               const struct fleet_own_options *own_options,
                                const struct hazard_report *shared, struct hazard_report *plan);
 // Whether a shared plan sets every option that a decision sets, with any value.
 bool fleet_decision_fits_plan(const struct fleet_decision *decision,
                               const struct hazard_report *plan);
 // Returns the differences from a shared plan, and their number in `n`. If the job takes that plan,
-// they are only its default parallelism and the options that the plan lacks. They point into the
-// arguments. The caller frees the array.
+// they are only what its own advice decides and the options that the plan lacks. They point into
+// the arguments. The caller frees the array.
 struct fleet_difference *fleet_decision_compare(const struct fleet_decision *decision,
+                                                const struct fleet_own_options *own_options,
                                                 const struct hazard_report *plan, bool takes_plan,
                                                 uint32_t *n);
 // Returns the row of the advice that stands for a kind.

@@ -2,6 +2,7 @@
 //
 // The part of a fleet's screen about the jobs that need other options than the shared ones.
 #include <inttypes.h>
+#include <string.h>
 
 #include "commands/advise/fleet/answer.h"
 #include "util/shown.h"
@@ -73,20 +74,58 @@ void fleet_add_exception_names(const struct fleet_answer *a, struct document *do
               &names, n, document);
 }
 
+static void describe_option(const struct fleet_difference *one, struct util_text *text)
+{
+    util_text_add(text, "    ");
+    util_shown(text, one->key);
+    if (one->value != NULL) {
+        util_text_add(text, ": ");
+        util_shown(text, one->value);
+    }
+    util_text_char(text, '\n');
+}
+
 static void describe_differences(const struct fleet_exception *exception, const char *lead,
                                  bool have_values, bool need_own_cluster, struct util_text *text)
 {
     for (const struct fleet_difference *one = exception->differences;
          one < exception->differences + exception->n_differences; one++) {
-        if ((one->value != NULL) == have_values && one->needs_own_cluster == need_own_cluster) {
-            util_text_format(text, "%s    ", lead);
-            util_shown(text, one->key);
-            util_text_add(text, have_values ? ": " : "");
-            util_shown(text, have_values ? one->value : "");
-            util_text_char(text, '\n');
+        if ((one->value != NULL) == have_values && one->needs_own_cluster == need_own_cluster &&
+            (one->place == NULL || need_own_cluster)) {
+            util_text_add(text, lead);
+            describe_option(one, text);
             lead = "";
         }
     }
+}
+
+static void describe_replacements(const struct fleet_exception *exception, struct util_text *text)
+{
+    for (const struct fleet_difference *one = exception->differences;
+         one < exception->differences + exception->n_differences; one++) {
+        if (one->place != NULL && !one->needs_own_cluster) {
+            util_text_add(text, "  Change the option at ");
+            util_shown(text, one->place);
+            util_text_add(text, " to this value:\n");
+            describe_option(one, text);
+        }
+    }
+}
+
+// The options of one rule are adjacent.
+static void describe_rules(const struct fleet_exception *exception, struct util_text *text)
+{
+    const char *previous = NULL;
+
+    for (const struct fleet_difference *one = exception->differences;
+         one < exception->differences + exception->n_differences; one++) {
+        if (one->rule != NULL && (previous == NULL || strcmp(one->rule, previous) != 0)) {
+            util_text_add(text, previous == NULL ? "That fixes " : ", ");
+            util_shown(text, one->rule);
+            previous = one->rule;
+        }
+    }
+    util_text_add(text, previous != NULL ? "; see `recoup help RULE`." : "");
 }
 
 static void describe_exception(const struct fleet_job *job, const struct fleet_exception *exception,
@@ -95,6 +134,7 @@ static void describe_exception(const struct fleet_job *job, const struct fleet_e
     util_text_add(text, "For ");
     util_shown(text, job->name);
     util_text_format(text, " (%s):\n", advice_row_label(fleet_kind_row(job->decision->kind)));
+    describe_replacements(exception, text);
     describe_differences(exception, "  Set:\n", true, false, text);
     describe_differences(exception, "  Leave out:\n", false, false, text);
     describe_differences(exception, "  Only on a cluster of its own, set:\n", true, true, text);
@@ -107,6 +147,8 @@ void fleet_add_exceptions(const struct fleet_answer *a, struct document *documen
 
         describe_exception(&a->jobs[a->exceptions[i].job], &a->exceptions[i], &text);
         document_add(document, DOCUMENT_VERBATIM, DOCUMENT_ALWAYS, NULL, &text);
+        describe_rules(&a->exceptions[i], &text);
+        document_add(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS, NULL, &text);
     }
     if (a->n_exceptions > FLEET_TOP) {
         document_format(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS,

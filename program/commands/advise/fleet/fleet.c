@@ -107,15 +107,18 @@ static bool must_lack_recovery(const struct fleet *fleet)
 
 // The rules see the script of only one job. That must be a script that can damage the output.
 // Otherwise none is best, because its options would seem to be those of all jobs.
-static bool is_better_example(const struct fleet_facts *job, const struct fleet_facts *best)
+static bool is_better_example(const struct fleet_job *job, const struct fleet_job *best)
 {
-    if (job->has_risky_script != best->has_risky_script) {
-        return job->has_risky_script;
+    if (job->facts.has_risky_script != best->facts.has_risky_script) {
+        return job->facts.has_risky_script;
     }
-    if (job->has_script != best->has_script) {
-        return !job->has_script;
+    if (job->facts.has_script != best->facts.has_script) {
+        return !job->facts.has_script;
     }
-    return job->properties.max_duration_ns > best->properties.max_duration_ns;
+    if (job->own_options.n != best->own_options.n) {
+        return job->own_options.n < best->own_options.n;
+    }
+    return job->facts.properties.max_duration_ns > best->facts.properties.max_duration_ns;
 }
 
 // Whether every job that the rule at `index` can concern suppresses it, and at least one does.
@@ -193,6 +196,7 @@ static void release_advice(struct fleet *fleet)
     advice_release(&fleet->advice);
     memset(&fleet->advice, 0, sizeof(fleet->advice));
     fleet_source_release(&fleet->example);
+    fleet_shared_places_release(&fleet->places);
     free(fleet->comments);
     free(fleet->histories);
     fleet->comments = NULL;
@@ -238,8 +242,7 @@ static const struct fleet_job *open_jobs(struct fleet *fleet)
         if (!shares_options(fleet, job)) {
             continue;
         }
-        if (job->takes_shared &&
-            (example == NULL || is_better_example(&job->facts, &example->facts))) {
+        if (job->takes_shared && (example == NULL || is_better_example(job, example))) {
             example = job;
         }
         hazard_job_merge(&all, &job->facts.properties);
@@ -257,6 +260,7 @@ static const struct fleet_job *open_jobs(struct fleet *fleet)
     fleet->advice.job.context.job = all;
     if (status == ADVISE_OK) {
         share_comments(fleet);
+        fleet_share_places(&fleet->advice.job, &fleet->config, &fleet->places);
     }
     fleet->histories = util_calloc(fleet->n_jobs, sizeof(*fleet->histories));
     for (uint32_t i = 0; i < fleet->n_jobs; i++) {
@@ -615,6 +619,7 @@ void fleet_release(struct fleet *fleet)
     for (uint32_t i = 0; i < fleet->n_jobs; i++) {
         free(fleet->jobs[i].name);
         free(fleet->jobs[i].scenario);
+        fleet_own_options_release(&fleet->jobs[i].own_options);
         free(fleet->jobs[i].decision);
         free(fleet->jobs[i].cases);
     }

@@ -42,6 +42,7 @@ struct fleet {
     struct fleet_source example;
     struct config config; // that job's, with the comments that count for all
     struct config_allowance *comments;
+    struct fleet_shared_places places;
     struct util_text probe_text; // a trivial job, with which the configuration is checked
     struct scenario_overrides probe;
     // For the progress: cells of single jobs, and those that the common advice has asked for.

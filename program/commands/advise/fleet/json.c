@@ -54,6 +54,7 @@ static void put_job(struct util_json *json, const struct fleet_answer *a,
     advice_monthly_json(&a->advice->job.input, "month_today", &job->cases[FLEET_TODAY].month, json);
     advice_monthly_json(&a->advice->job.input, "month_with_lines", &job->cases[FLEET_LINES].month,
                         json);
+    util_json_put_string(json, "doubt", job->facts.doubt[0] != '\0' ? job->facts.doubt : NULL);
     put_case(json, "crash_today", &job->cases[FLEET_TODAY]);
     put_case(json, "crash_with_lines", &job->cases[FLEET_LINES]);
     util_json_end_object(json);
@@ -71,6 +72,8 @@ static void put_exceptions(struct util_json *json, const struct fleet_answer *a)
             util_json_object(json);
             util_json_put_string(json, "key", one->differences[i].key);
             util_json_put_string(json, "value", one->differences[i].value);
+            util_json_put_string(json, "rule", one->differences[i].rule);
+            util_json_put_string(json, "place", one->differences[i].place);
             util_json_put_bool(json, "needs_own_cluster", one->differences[i].needs_own_cluster);
             util_json_end_object(json);
         }

@@ -20,8 +20,8 @@ struct fleet_request {
     uint32_t n_cells;
 };
 
-// work.c, for worker processes. Replies with the struct fleet_facts of a file, followed by the
-// imported scenario as a string, which may be empty.
+// work.c, for worker processes. Replies with the struct fleet_facts of a file. For a job, the
+// imported scenario follows as a text, which may be empty, and then its own options.
 void fleet_work_read(const struct fleet *fleet, const struct fleet_job *job,
                      struct pool_reply *reply);
 // Replies with a text that says why the job cannot be simulated. If that is "", the size and the

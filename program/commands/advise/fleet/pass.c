@@ -58,23 +58,21 @@ static void skip(struct fleet_job *job, const char *reason)
                    (int)FLEET_MESSAGE_SIZE - 1, reason);
 }
 
-// A malformed reply is ignored, so its item stays missing.
-static void take_facts(struct fleet_job *job, const char *bytes, size_t size)
+static void take_facts(struct fleet_job *job, struct pool_reader reader)
 {
-    struct fleet_facts facts;
-    if (size <= sizeof(facts) || bytes[size - 1] != '\0') {
+    const void *facts = pool_reader_bytes(&reader, sizeof(job->facts));
+
+    SIM_ALWAYS(!reader.failed);
+    memcpy(&job->facts, facts, sizeof(job->facts));
+    if (job->facts.state != FLEET_JOB) {
         return;
     }
-    memcpy(&facts, bytes, sizeof(facts));
-    if (facts.state == FLEET_NEW || facts.state > FLEET_OUT) {
-        return;
+    job->scenario = pool_reader_text(&reader);
+    if (job->scenario[0] == '\0') {
+        free(job->scenario);
+        job->scenario = NULL;
     }
-    facts.message[sizeof(facts.message) - 1] = '\0';
-    job->facts = facts;
-    if (bytes[sizeof(facts)] == '\0') {
-        return;
-    }
-    job->scenario = util_strdup(bytes + sizeof(facts));
+    fleet_own_options_read(&reader, &job->own_options);
 }
 
 // --- stored results ------------------------------------------------------------------------------
@@ -219,11 +217,12 @@ static bool end_item(void *context, uint64_t item, const struct pool_outcome *ou
     struct fleet_job *job = job_of(pass, item);
     pass->fleet->cells_done += count_cells(pass);
     if (outcome->end == POOL_ANSWERED) {
+        const struct pool_reader reader = {.bytes = outcome->bytes, .size = outcome->size};
+
         if (pass->kind == PASS_READ) {
-            take_facts(job, (const char *)outcome->bytes, outcome->size);
+            take_facts(job, reader);
         } else {
-            store_reply(pass, item,
-                        (struct pool_reader){.bytes = outcome->bytes, .size = outcome->size});
+            store_reply(pass, item, reader);
         }
         return pass->fleet->store.database.code == SQLITE_OK;
     }

@@ -125,9 +125,9 @@ static void find_exceptions(struct fleet_answer *a)
     for (uint32_t i = 0; i < a->n_order; i++) {
         struct fleet_exception one = {.job = a->order[i]};
 
-        one.differences =
-            fleet_decision_compare(a->jobs[one.job].decision, &a->advice->plan,
-                                   is_session || a->jobs[one.job].takes_shared, &one.n_differences);
+        one.differences = fleet_decision_compare(
+            a->jobs[one.job].decision, &a->jobs[one.job].own_options, &a->advice->plan,
+            is_session || a->jobs[one.job].takes_shared, &one.n_differences);
         if (is_session) {
             mark_startup_options(a, &one);
         }

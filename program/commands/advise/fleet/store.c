@@ -14,7 +14,7 @@
 
 #define COMMIT_NS INT64_C(250000000)
 // Increase this when the rule of the advice or struct fleet_decision changes.
-#define DECISION_VERSION 5
+#define DECISION_VERSION 6
 
 static const char schema[] =
     "CREATE TABLE IF NOT EXISTS fleet("

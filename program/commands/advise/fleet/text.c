@@ -11,6 +11,7 @@
 #include "util/units.h"
 
 #define TAB DOCUMENT_CELL
+#define DOUBTS_MAX 3u // below the answer
 #define IMPORT_HINT "For details, run `recoup import` on them."
 #define COST_HEADINGS TAB "Failed or hung" TAB "Effective delay" TAB "Lost work\n"
 
@@ -21,6 +22,9 @@ static void add_answer(const struct fleet_answer *a, struct document *document)
     uint32_t n_skipped = 0;
     for (uint32_t i = 0; i < a->n_jobs; i++) {
         n_skipped += a->jobs[i].facts.state == FLEET_OUT;
+    }
+    if (a->advice->plan.n_findings == 0 && a->n_exceptions > 0 && a->n_exceptions < a->n_order) {
+        util_text_format(&subject, "%s of ", util_count(count, a->n_order - a->n_exceptions));
     }
     util_text_format(&subject, "%s job%s", util_count(count, a->n_order),
                      a->n_order == 1 ? "" : "s");
@@ -214,6 +218,30 @@ static void add_skipped(const struct fleet_answer *a, struct document *document)
     }
 }
 
+static void add_doubts(const struct fleet_answer *a, struct document *document)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < a->n_order; i++) {
+        const struct fleet_job *job = &a->jobs[a->order[i]];
+        struct util_text text = {0};
+
+        if (job->facts.doubt[0] != '\0' && n++ < DOUBTS_MAX) {
+            util_text_add(&text, "The figures of ");
+            util_shown(&text, job->name);
+            util_text_add(&text, " are in doubt: ");
+            util_shown(&text, job->facts.doubt);
+            util_text_char(&text, '.');
+            document_add(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS, NULL, &text);
+        }
+    }
+    if (n > DOUBTS_MAX) {
+        document_format(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS,
+                        "So are those of %" PRIu32 " more; --format json lists all.",
+                        n - DOUBTS_MAX);
+    }
+}
+
 // Lists the jobs whose record is incomplete, or else those whose duration is not reproduced.
 static void add_import_warning(const struct fleet_answer *a, bool are_incomplete,
                                struct document *document)
@@ -245,6 +273,7 @@ void fleet_text(const struct fleet_answer *a, const struct util_style *style,
         add_import_warning(a, false, &document);
         fleet_add_exception_names(a, &document);
         add_answer(a, &document);
+        add_doubts(a, &document);
         add_range(a, &document);
         advice_monthly_add_warning(&a->advice->job.input, "the advice", &a->total[FLEET_TODAY],
                                    &a->total[FLEET_LINES], &document);

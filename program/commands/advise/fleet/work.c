@@ -8,6 +8,7 @@
 
 #include "commands/advise/fleet/parts.h"
 #include "database/job_identity.h"
+#include "experiment/run/findings.h"
 #include "experiment/scenario_files.h"
 #include "hazards/check.h"
 #include "import/import.h"
@@ -181,7 +182,27 @@ static void describe_files(const struct advise_job *job, struct fleet_facts *fac
     hazard_report_release(&report);
 }
 
-static void describe(const struct fleet *fleet, struct fleet_job *job)
+// The advice itself fixes a rule that keeps the job from starting.
+static void describe_doubt(const struct advise_job *job, struct fleet_facts *facts)
+{
+    struct run_findings findings;
+
+    run_findings_of(&job->scenario, &findings);
+    if (job->loses_own_options) {
+        (void)snprintf(facts->doubt, sizeof(facts->doubt),
+                       "--config replaces options of this job; to keep them, begin its config-file "
+                       "with that file");
+    } else {
+        const bool has_obstacle = findings.obstacle.size > 0 && findings.blocking_rule == NULL;
+
+        fleet_take_message(facts->doubt, "",
+                           has_obstacle ? &findings.obstacle : &findings.row_doubts);
+    }
+    run_findings_release(&findings);
+}
+
+// Completes the facts of a job, and replies with them.
+static void describe(const struct fleet *fleet, struct fleet_job *job, struct pool_reply *reply)
 {
     struct fleet_facts *facts = &job->facts;
     struct fleet_source source = {0};
@@ -202,12 +223,18 @@ static void describe(const struct fleet *fleet, struct fleet_job *job)
     if (facts->state == FLEET_JOB) {
         database_job_identity(&opened.scenario, facts->identity);
         describe_files(&opened, facts);
+        describe_doubt(&opened, facts);
     }
     facts->properties = opened.context.job;
     facts->has_own_faults =
         scenario_needs_own_failure(&opened.scenario, opened.input.failure.pause_ns);
     facts->has_history = advise_has_history(&opened);
     facts->workers = opened.scenario.config.cluster.workers;
+    pool_reply_add(reply, facts, sizeof(*facts));
+    if (facts->state == FLEET_JOB) {
+        pool_reply_text(reply, job->scenario != NULL ? job->scenario : "");
+        fleet_own_options_write(&opened, reply);
+    }
     advise_job_release(&opened);
     fleet_source_release(&source);
 }
@@ -230,10 +257,10 @@ void fleet_work_read(const struct fleet *fleet, const struct fleet_job *job,
     const char *scenario = util_text_string(&recorded.scenario);
     if (found.facts.state == FLEET_JOB) {
         found.scenario = scenario[0] != '\0' ? recorded.scenario.data : NULL;
-        describe(fleet, &found);
+        describe(fleet, &found, reply);
+    } else {
+        pool_reply_add(reply, &found.facts, sizeof(found.facts));
     }
-    pool_reply_add(reply, &found.facts, sizeof(found.facts));
-    pool_reply_add(reply, scenario, strlen(scenario) + 1);
     import_recording_release(&recorded);
     util_text_release(&path);
 }
@@ -302,7 +329,7 @@ int64_t fleet_adapt_variant(const struct fleet *fleet, const struct fleet_job *j
         return 0;
     }
     if (job->takes_shared || fleet->mode == CONFIG_MODE_SESSION) {
-        fleet_decision_adapt_plan(job->decision, variant->plan, plan);
+        fleet_decision_adapt_plan(job->decision, &job->own_options, variant->plan, plan);
         variant->plan = plan;
     } else {
         variant->plan = NULL;
