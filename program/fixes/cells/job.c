@@ -210,13 +210,22 @@ static bool may_avoid_history(const struct advise_job *job)
            history->entries[0].lead_ns >= job->context.job.min_duration_ns;
 }
 
+// `check` tests a limit under every failure type, so it could reject the best file after a crash.
+static bool compares_files_with_limit(const struct advise_job *job)
+{
+    return job->input.n_vary == 1 && advise_job_varies(job, SCENARIO_SWEEP_CONFIG_AXIS) &&
+           hazard_find_limit(&job->context) != NULL;
+}
+
 // `own` are the outcomes with the scenario's faults, or zeroed if no runs were needed.
 static void choose_failure(struct advise_job *job, const struct run_outcomes *own)
 {
     const bool avoids_history = own->is_weighted && own->weighted_hits == 0;
 
-    if (advise_job_varies(job, "faults") ||
-        (job->input.chooses_failure && prefers_own_faults(job, avoids_history))) {
+    if (job->input.chooses_failure && compares_files_with_limit(job)) {
+        job->input.failure.is_all = true;
+    } else if (advise_job_varies(job, "faults") ||
+               (job->input.chooses_failure && prefers_own_faults(job, avoids_history))) {
         job->input.failure.type = SCENARIO_FAILURE_SCENARIO;
     }
     job->varies_failure = varies_failure(job);

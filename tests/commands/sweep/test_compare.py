@@ -164,12 +164,13 @@ class Comparison(Case):
         self.user.write('flink.yaml', own)
         self.user.write('a.yaml', f'{own}{PAUSE}: 1 s\n')
         words = ('job.yaml', '--vary=config-file=a.yaml', '--runs=12')
-        self.assertRegex(unwrapped(self.sweep(*words)),
+        self.assertRegex(unwrapped(self.sweep(*words, '--failure=crash')),
                          r'^a.yaml is best after [^.]*\. After another type of failure, it may '
                          'exceed the limit on SINK-TWICE')
         (self.user.folder / 'study.db').unlink()
-        screen = unwrapped(self.sweep(*words, '--failure=all'))
+        screen = unwrapped(self.sweep(*words))
         self.assertNotIn('may exceed the limit', screen)
+        self.assertIn('TaskManager loss', screen)
         self.assertRegex(screen, r'Fail: (\d+) of 12 runs fail or hang with [^.]*, and \1 with the '
                                  'job as written')
 
