@@ -214,6 +214,11 @@ void worker_cancel(struct model_world *w, uint32_t attempt)
     bool finished = a->state == MODEL_ATTEMPT_REPORTING;
 
     SIM_ASSERT(attempt < w->n_attempts);
+    // It has failed meanwhile. Its master ignores that report if the confirmation comes first.
+    if (a->state == MODEL_ATTEMPT_ENDED && a->incarnation == w->master.incarnation &&
+        worker_of(w, a->worker)->connected) {
+        worker_vacate(w, attempt);
+    }
     if (a->state != MODEL_ATTEMPT_DEPLOYING && a->state != MODEL_ATTEMPT_RUNNING && !finished) {
         return;  // it ended by itself, or with its worker or master
     }

@@ -143,6 +143,12 @@ class CombinedFaults(unittest.TestCase):
     def test_deployment_overtakes_cancellation(self):
         self.assertEqual(self.violations("deployment-overtakes-cancellation"), set())
 
+    def test_failure_overtakes_cancellation(self):
+        # The job hangs only once both of its TaskManagers have run slow attempts.
+        result = json.loads(run("failure-overtakes-cancellation", "--format", "json").stdout)
+        self.assertEqual([f["hazard"] for f in result["findings"] if f["invariant"] == "L4"],
+                         ["H54"])
+
     def test_lost_reset_records(self):
         self.assertIn(("T9", "H9"), self.violations("power-loss-takes-reset"))
         self.assertIn(("R1", "H2"), self.violations("write-error-takes-reset"))
