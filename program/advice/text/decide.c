@@ -4,6 +4,7 @@
 // they would add, and what to type.
 #include <inttypes.h>
 #include <math.h>
+#include <string.h>
 
 #include "advice/text/text.h"
 #include "advice/text/words.h"
@@ -128,6 +129,18 @@ static enum scenario_failure_type find_stake(const struct advice *advice)
         }
     }
     return best;
+}
+
+bool advice_shows_gain(const struct advice *advice)
+{
+    const enum scenario_failure_type type = find_stake(advice);
+    const struct util_unit unit = advice_work_unit(advice);
+    const double chosen_ns = advice->rows[advice->chosen].lost_ns[type];
+    const double other_ns = advice->rows[advice->with_duplicates].lost_ns[type];
+
+    return advice_trades_failures(advice) ||
+           (other_ns < chosen_ns &&
+            strcmp(advice_amount(unit, other_ns).text, advice_amount(unit, chosen_ns).text) != 0);
 }
 
 void advice_describe_stake(const struct advice *advice, struct util_text *text)

@@ -230,10 +230,17 @@ static void add_table(const struct advice *advice, const struct table *table, co
             util_text_format(&text, TAB "%s%s", headings[column][0], headings[column][1]);
         }
     }
+    const size_t heading_size = text.size;
+
     for (uint32_t line = 0; line <= EACH_RUN; line++) {
         if (shows_line(advice, table, line)) {
             add_line(advice, table, line, &text);
         }
+    }
+    // A decision lists only the lines that differ, and its columns may not show the difference.
+    if (text.size == heading_size) {
+        util_text_release(&text);
+        return;
     }
     util_text_char(&text, '\n');
     document_add(document, DOCUMENT_TABLE, DOCUMENT_ALWAYS, alignment, &text);

@@ -44,6 +44,8 @@ bool advice_opens_with_decision(const struct advice *advice);
 // Appends the decision with its table and its commands. Its first paragraph is of this kind.
 void advice_add_question(const struct advice *advice, enum document_kind kind,
                          struct document *document);
+// Whether the figures, as printed, show a gain of the choice with duplicates.
+bool advice_shows_gain(const struct advice *advice);
 // Appends what the owner would prevent, as in "a TaskManager loss still fails this job".
 void advice_describe_stake(const struct advice *advice, struct util_text *text);
 // Appends the fixes that only the choice with duplicates has, as in "restarts and -Xrs".

@@ -35,6 +35,45 @@ job:
     - {{name: read, parallelism: 6, duration: 5 min, output: 1 gb}}
     - {{name: join, parallelism: auto, recorded-parallelism: {}, duration: {} min, inputs: [read]}}
 """
+MANIFEST = """apiVersion: flink.apache.org/v1beta1
+kind: FlinkDeployment
+metadata: {name: lake}
+spec:
+  image: flink:1.20.3
+  flinkVersion: v1_20
+  flinkConfiguration:
+    execution.runtime-mode: BATCH
+    execution.batch.job-recovery.enabled: "true"
+    high-availability.type: kubernetes
+    high-availability.storageDir: s3://b/ha
+  job: {jarURI: "local:///lake.jar", parallelism: 16, upgradeMode: stateless}
+"""
+LAKE = """version: 1
+name: job
+cluster: {{workers: 2, slots: 2}}
+job:
+  stages:
+    - {{name: read, parallelism: 6, duration: {{lognormal: {{median: 3 min, sigma: 0.4}}}},
+       output: 100 mb, source: {{connector: filesystem, splits: 12}}}}
+    - {{name: join, parallelism: auto, recorded-parallelism: {}, duration: 4 min, inputs: [read]}}
+"""
+FILE_SINK = """    - {{name: write, parallelism: 6, duration: {{uniform: {}}}, inputs: [join]}}
+    - {{name: commit, parallelism: 6, duration: 2 s, sink: filesystem, inputs: [write]}}
+"""
+# Its own advice has a default parallelism that the common options lack.
+EXEMPT_LAKE = """version: 1
+name: job
+config-file: ../flink.yaml
+cluster: {workers: 3, slots: 4}
+job:
+  stages:
+    - {name: scan, parallelism: 24, duration: {lognormal: {median: 3 min, sigma: 0.4}},
+       output: 100 mb, source: {connector: filesystem, splits: 200}}
+    - {name: agg, parallelism: auto, recorded-parallelism: 20, inputs: [scan], output: 50 mb,
+       duration: {lognormal: {median: 4 min, sigma: 0.3}}}
+    - {name: write, parallelism: 16, duration: {uniform: {from: 10 s, to: 30 s}}, inputs: [agg]}
+    - {name: commit, parallelism: 16, duration: 2 s, sink: filesystem, inputs: [write]}
+"""
 FLEET = 'advise', '--jobs', 'jobs', '--config', 'flink.yaml'
 
 
@@ -88,6 +127,14 @@ class Exceptions(workspace.Workspace):
         self.assertIsNone(options_of(answer['exceptions'][0])['restart-strategy.type'])
         self.assertEqual([job['job'] for job in answer['jobs'] if job['must_decide']],
                          ['topic.yaml'])
+
+    def test_a_decision_that_the_common_figures_lack_is_left_to_the_job(self):
+        self.put({}, {'plain.yaml': LAKE.format(8), 'lake.yaml': EXEMPT_LAKE})
+        self.write('flink.yaml', MANIFEST)
+        screen = self.recoup(*FLEET)
+        self.assertIn('`recoup advise JOB` explains: lake.yaml.', screen)
+        self.assertNotIn('decision', screen)
+        self.assertNotIn('other options are better', screen)
 
     def test_a_new_comment_of_a_job_counts_although_its_runs_are_stored(self):
         self.put(CLUSTER, {'a.yaml': JOB.format(60, ''), 'b.yaml': JOB.format(90, ''),

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "advice/text/text.h"
 #include "commands/advise/fleet/parts.h"
 #include "database/parts.h"
 #include "fixes/cells/sequence.h"
@@ -357,6 +358,19 @@ static bool find_outcome(struct fleet *fleet, struct advice_outcome *outcome)
     return example != NULL;
 }
 
+// A job with options of its own has them in every row, so the pooled runs lack what it would gain.
+// The gain of a few jobs can also vanish in the mean of many.
+static bool shows_decision(const struct fleet *fleet)
+{
+    for (const struct fleet_job *job = fleet->jobs; job < fleet->jobs + fleet->n_jobs; job++) {
+        if (is_decided(job) && job->decision->outcome.asks_to_decide &&
+            !shares_options(fleet, job)) {
+            return false;
+        }
+    }
+    return advice_shows_gain(&fleet->advice);
+}
+
 // The pooled runs only describe the choice, because they would let many jobs outvote the harm to
 // one. Returns false and leaves no plan if the runs could not be completed.
 static bool adopt_plan(struct fleet *fleet)
@@ -368,6 +382,11 @@ static bool adopt_plan(struct fleet *fleet)
         return false;
     }
     advice_adopt_outcome(advice, &outcome);
+    // The screen still names the jobs whose own advice has a decision.
+    if (advice->job.status == ADVISE_OK && advice->asks_to_decide && !shows_decision(fleet)) {
+        advice->asks_to_decide = false;
+        advice->with_duplicates = advice->chosen;
+    }
     if (advice->job.status == ADVISE_OK) {
         advice_review_plan(advice);
         advice_find_steps(advice);
