@@ -330,19 +330,34 @@ static bool has_right_choice(const struct advice *advice)
     return false;
 }
 
-// Whether some choice clearly lowers the wrong output of one type, at whatever price.
-static bool has_safer_choice(const struct advice *advice, enum scenario_failure_type type)
+// A choice under which more runs fail has fewer runs left that could finish with wrong output.
+static bool removes_most_output(const struct choice_cell *chosen, const struct choice_cell *other)
 {
+    return 2.0 * other->silent * (chosen->runs - chosen->failed) <
+           (double)chosen->silent * (other->runs - other->failed);
+}
+
+// Returns a clause on what the other choices would do against the wrong output of one type.
+static const char *word_other_choices(const struct advice *advice, enum scenario_failure_type type)
+{
+    const struct advice_row *chosen = &advice->rows[advice->chosen];
+    bool fails_instead = false;
+
     for (enum advice_row_id id = 0; id <= ADVICE_CURRENT; id++) {
         const struct advice_row *row = &advice->rows[id];
 
-        if (row->is_measured &&
-            advice_rate_output(advice, &advice->rows[advice->chosen], row, type).state ==
-                CLAIM_BETTER) {
-            return true;
+        if (!row->is_measured ||
+            advice_rate_output(advice, chosen, row, type).state != CLAIM_BETTER) {
+            continue;
         }
+        if (removes_most_output(&chosen->counts[type], &row->counts[type])) {
+            return ", because the fixes against that are left out";
+        }
+        fails_instead |= advice_share(advice, id, type, ADVICE_FAILED) >
+                         advice_share(advice, advice->chosen, type, ADVICE_FAILED);
     }
-    return false;
+    return fails_instead ? ", and other options reduce that only by failing more runs"
+                         : ", and no fix prevents that";
 }
 
 static void describe_wrong_output(const struct advice *advice, struct util_text *text)
@@ -362,9 +377,7 @@ static void describe_wrong_output(const struct advice *advice, struct util_text 
     advice_describe_largest(advice, advice->chosen, ADVICE_SILENT, verb, text);
     free(verb);
     if (!has_right_choice(advice)) {
-        util_text_add(text, has_safer_choice(advice, worst)
-                                ? ", because the fixes against that are left out"
-                                : ", and no fix prevents that");
+        util_text_add(text, word_other_choices(advice, worst));
     }
     describe_cause(&advice->effects[worst].recommended.outcomes, true, text);
     util_text_char(text, '.');

@@ -136,6 +136,12 @@ class Exceptions(workspace.Workspace):
         self.assertNotIn('decision', screen)
         self.assertNotIn('other options are better', screen)
 
+    def test_fixes_that_only_fail_more_runs_are_no_remedy_for_duplicates(self):
+        self.write('flink.yaml', MANIFEST)
+        self.write('lake.yaml', LAKE.format(4) + FILE_SINK.format('{from: 1 min, to: 5 min}'))
+        self.assertIn('after a graceful shutdown, and other options reduce that only by failing',
+                      self.recoup('advise', 'lake.yaml', '--config', 'flink.yaml', '--no-tune'))
+
     def test_a_new_comment_of_a_job_counts_although_its_runs_are_stored(self):
         self.put(CLUSTER, {'a.yaml': JOB.format(60, ''), 'b.yaml': JOB.format(90, ''),
                            'table.yaml': JOB.format(60, '') + ICEBERG})
