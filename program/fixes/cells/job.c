@@ -38,22 +38,141 @@ static bool extends_config(const struct config *own, const struct config *given)
     return extends;
 }
 
-// Whether a scenario or one of its overlays had an option that a job can set, and now lacks it.
-static bool loses_job_option(const struct config *original, const struct config *used)
+static bool is_in_main_file(const struct config *config, const struct config_setting *setting)
 {
-    for (uint32_t i = 0; original != NULL && i < original->n_settings; i++) {
-        const struct config_setting *setting = &original->settings[i];
-        const struct config_block *block = &original->blocks[setting->block];
-        const char *key = scenario_flink_name(setting->key);
+    const struct config_block *block = &config->blocks[setting->block];
 
-        if ((block->wrapper == CONFIG_WRAPPER_SCENARIO || block->file != NULL) &&
-            config_key_scope(key) < CONFIG_FOR_JOBMANAGER &&
-            scenario_flink_keys_find(key) != NULL &&
-            !scenario_flink_value(used, scenario_flink_reader(used, key), key).is_set) {
+    return (block->file == NULL || block->is_included) &&
+           block->wrapper != CONFIG_WRAPPER_SCENARIO && !block->of_job;
+}
+
+// Without such a file, a scenario says nothing about the options that it does not set.
+static bool has_main_file(const struct scenario *scenario)
+{
+    const struct config *config = scenario->flink;
+
+    for (uint32_t i = 0; scenario->n_config_paths > 0 && i < config->n_settings; i++) {
+        if (is_in_main_file(config, &config->settings[i])) {
             return true;
         }
     }
     return false;
+}
+
+static struct scenario_flink_value value_of(const struct scenario *scenario, const char *key)
+{
+    return scenario_flink_value(scenario->flink, scenario_flink_reader(scenario->flink, key), key);
+}
+
+static bool is_simulated(const struct scenario *scenario, const struct scenario_option *option)
+{
+    struct scenario_unused unused;
+
+    return (option->flags & (SCENARIO_NOT_MODELLED | SCENARIO_NO_EFFECT)) == 0 &&
+           !scenario_flink_find_unused(scenario->canonical, option->key, &unused);
+}
+
+static bool changes_option(const struct scenario *original, const struct scenario *used,
+                           const struct scenario_flink_key *row)
+{
+    const char *key = row->option.key;
+    const struct scenario_flink_value before = value_of(original, key);
+    const struct scenario_flink_value after = value_of(used, key);
+
+    if ((!before.is_set && !after.is_set) || !is_simulated(original, &row->option)) {
+        return false;
+    }
+    // Each job may have its own folder, of which only the kind of storage is simulated.
+    if (strcmp(key, KEY_STORAGE_DIR) == 0) {
+        return original->config.storage.kind != used->config.storage.kind;
+    }
+    if (before.number != after.number || (before.text[0] == '\0') != (after.text[0] == '\0')) {
+        return true;
+    }
+    return (row->option.type == SCENARIO_TEXT || row->option.type == SCENARIO_SPECIAL) &&
+           row->read == NULL && row->words == NULL && strcmp(before.text, after.text) != 0;
+}
+
+// Returns the JVM options that have -Xrs, or NULL. Nothing else in them is simulated.
+static const struct config_setting *find_xrs(const struct scenario *scenario)
+{
+    const struct config *config = scenario->flink;
+
+    for (uint32_t i = 0; i < config->n_settings; i++) {
+        const struct config_setting *setting = &config->settings[i];
+
+        if (scenario_choice_index(SCENARIO_JVM_KEYS, setting->key, false) >= 0 &&
+            value_of(scenario, scenario_flink_name(setting->key)).setting == setting &&
+            scenario_flink_has_xrs(setting->value)) {
+            return setting;
+        }
+    }
+    return NULL;
+}
+
+// A recording has the options of its cluster, which the configuration is meant to replace. Only
+// those that a job may have chosen count.
+static bool loses_recorded_option(const struct scenario *used, const char *key)
+{
+    return !value_of(used, key).is_set &&
+           (config_key_scope(key) < CONFIG_FOR_JOBMANAGER || scenario_flink_is_of_speculation(key));
+}
+
+// `setting` has the option in the job as written, or is NULL. An option that was set for this job
+// alone is named first.
+static void add_change(const struct scenario *original, const struct config_setting *setting,
+                       const char *name, struct advise_replacement *found)
+{
+    const bool is_own = setting != NULL && !is_in_main_file(original->flink, setting);
+
+    if (!is_own && !has_main_file(original)) {
+        return;
+    }
+    if (found->changes.n_options++ == 0 || (is_own && !found->loses_own)) {
+        (void)snprintf(found->changes.first, sizeof(found->changes.first), "%s", name);
+    }
+    found->loses_own |= is_own;
+}
+
+// "2.2" does not contradict "2.2.0".
+static bool is_same_release(const char *a, const char *b)
+{
+    const size_t n = strlen(a) < strlen(b) ? strlen(a) : strlen(b);
+
+    return strncmp(a, b, n) == 0 && (a[n] == '\0' || a[n] == '.') && (b[n] == '\0' || b[n] == '.');
+}
+
+// Compares the job as written with the job as it is simulated.
+static void find_replacement(const struct scenario *original, const struct scenario *used,
+                             struct advise_replacement *found)
+{
+    if (original->flink == NULL || used->flink == NULL) {
+        return;
+    }
+    const bool has_file = has_main_file(original);
+    const bool is_recorded = original->is_imported && !has_file;
+
+    for (uint32_t i = 0; i < scenario_flink_keys_count(); i++) {
+        const struct scenario_flink_key *row = scenario_flink_keys_at(i);
+        const char *key = row->option.key;
+
+        if (changes_option(original, used, row) &&
+            (!is_recorded || loses_recorded_option(used, key))) {
+            add_change(original, value_of(original, key).setting, key, found);
+        }
+    }
+    if (!is_recorded && (find_xrs(original) == NULL) != (find_xrs(used) == NULL)) {
+        add_change(original, find_xrs(original), "-Xrs", found);
+    }
+    if (!has_file) {
+        return;
+    }
+    (void)snprintf(found->file, sizeof(found->file), "%s", original->config_paths[0]);
+    if (original->flink->version[0] != '\0' &&
+        !is_same_release(original->flink->version, used->flink->version)) {
+        (void)snprintf(found->changes.release, sizeof(found->changes.release), "%s",
+                       original->flink->version);
+    }
 }
 
 // `original` is the job's scenario as written, or zeroed if that is invalid on its own.
@@ -264,7 +383,9 @@ enum advise_status advise_job_open(struct advise_job *job, const struct advise_i
                 job->input.rates.period_ns = job->scenario.config.history.every_ns;
             }
             note_storage(job, &original);
-            job->loses_own_options = loses_job_option(original.flink, job->scenario.flink);
+            if (input->is_in_fleet && !job->keeps_own_options) {
+                find_replacement(&original, &job->scenario, &job->replacement);
+            }
         }
         scenario_release(&original);
     }

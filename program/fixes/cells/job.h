@@ -105,6 +105,19 @@ struct advise_fleet {
     const char *(*name)(void *context, uint32_t index); // of a job; likewise
 };
 
+struct advise_changes {
+    uint32_t n_options; // simulated ones
+    char first[96];     // of those
+    char release[24];   // the job's own release of Flink if that changes; otherwise ""
+};
+
+// What the given configuration changes in a job. Plain data: it is copied between processes.
+struct advise_replacement {
+    struct advise_changes changes;
+    bool loses_own;  // the first changed option is from its overlays or its `config`
+    char file[1024]; // the main file that it replaces, or ""
+};
+
 // A job with its current configuration. The first status other than ADVISE_OK is kept, and later
 // cells then stay empty. It must not be moved, because `context` points into it.
 struct advise_job {
@@ -116,7 +129,7 @@ struct advise_job {
     char note[160]; // where the configuration contradicts the scenario, or ""
     // In a fleet: its files extend the given configuration, so it runs as written.
     bool keeps_own_options;
-    bool loses_own_options; // the given configuration replaces options of its scenario or overlays
+    struct advise_replacement replacement; // in a fleet; zeroed if it runs as written
     bool replaces_profile; // the scenario states `hardened`, but the runs are of Flink
     // An axis changes a key of the failure itself, as "faults.0.at" does in a job without faults.
     bool varies_failure;

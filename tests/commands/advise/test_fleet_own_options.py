@@ -30,6 +30,15 @@ CREATE TABLE b (id BIGINT) WITH ('connector' = 'blackhole');
 INSERT INTO b SELECT id FROM a;
 """
 HYBRID = {'execution.batch-shuffle-mode': 'ALL_EXCHANGES_HYBRID_FULL'}
+SPECULATION = {'execution.batch.speculative.enabled': 'true'}
+MANIFEST = """apiVersion: flink.apache.org/v1beta1
+kind: FlinkDeployment
+metadata: {name: old}
+spec:
+  image: flink:2.1.1
+  flinkVersion: v2_1
+  flinkConfiguration: {execution.runtime-mode: BATCH}
+"""
 OWN_OPTIONS = ({'restart-strategy.type': 'none'}, HYBRID,
                {'restart-strategy.type': 'fixed-delay',
                 'restart-strategy.fixed-delay.attempts': '100'})
@@ -112,6 +121,36 @@ class OwnOptions(workspace.Workspace):
         self.put_job('d', 'script', HYBRID, '../old.yaml')
         self.assertEqual({job['job'] for job in self.json(*FLEET)['jobs']
                           if 'replaces' in (job['doubt'] or '')}, {'b.yaml', 'c.yaml'})
+
+    def doubts(self):
+        return {job['job']: job['doubt'] for job in self.json(*FLEET)['jobs'] if job['doubt']}
+
+    def test_jobs_with_different_files_are_named_with_what_changes(self):
+        self.configure(CLUSTER)
+        self.configure(CLUSTER | SPECULATION | OWN_OPTIONS[2], 'a.yaml')
+        self.configure(CLUSTER | {'high-availability.storageDir': 'gs://other/ha',
+                                  'heartbeat.timeout': '50000 ms'}, 'same.yaml')
+        self.write('old.yaml', MANIFEST)
+        self.put_job('a', 'config', {}, '../a.yaml')
+        self.put_job('same', 'config', {}, '../same.yaml')
+        self.put_job('own', 'config', SPECULATION, '../same.yaml')
+        self.write('jobs/old.yaml',
+                   JOB.format(files='../old.yaml').replace('flink-release: 1.20.3\n', ''))
+        self.write('jobs/bare.yaml', JOB.replace('config-file: [{files}]\n', '').format())
+        doubts = self.doubts()
+        self.assertEqual(set(doubts), {'a.yaml', 'own.yaml', 'old.yaml'})
+        self.assertIn('changes restart-strategy.type and 2 more options;', doubts['a.yaml'])
+        self.assertIn('changes execution.batch.speculative.enabled;', doubts['own.yaml'])
+        self.assertIn('changes the Flink release (from 2.1.1)', doubts['old.yaml'])
+
+    def test_a_changed_copy_of_the_shared_file_takes_one_sentence(self):
+        self.configure(CLUSTER)
+        self.configure(CLUSTER | SPECULATION, 'old.yaml')
+        for name in 'ab':
+            self.put_job(name, 'config', {}, '../old.yaml')
+        screen = self.recoup(*FLEET)
+        self.assertEqual(screen.count('--config changes execution.batch.speculative.enabled.'), 1)
+        self.assertNotIn('in doubt', screen)
 
     def test_rows_outside_the_period_put_the_month_in_doubt(self):
         self.configure(CLUSTER)

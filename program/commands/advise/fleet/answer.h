@@ -55,6 +55,7 @@ struct fleet_facts {
     bool has_own_faults;      // it needs the failure type SCENARIO
     bool has_history;         // with random or scheduled starts
     bool accepts_duplicates, limits_duplicates;
+    bool keeps_own_options; // as in struct advise_job
     bool has_script;
     bool has_risky_script; // it brings in a rule about the output that `properties` do not show
     bool risks_output;     // a rule or its sink can hold back a fix
@@ -62,6 +63,7 @@ struct fleet_facts {
     enum config_mode mode; // of its cluster
     bool suppresses[FLEET_RULES_MAX]; // by the index of a rule
     struct hazard_job properties;
+    struct advise_replacement replacement;
     char identity[DATABASE_KEY_SIZE]; // by database_job_identity
     char message[FLEET_MESSAGE_SIZE];
     char doubt[FLEET_MESSAGE_SIZE]; // why the figures of a simulated job may be wrong, or ""
@@ -102,6 +104,7 @@ struct fleet_answer {
     bool interrupted;
     enum config_mode mode;       // on a session cluster, the jobs share the options of its startup
     const struct advice *advice; // has no alternatives and no monthly estimate
+    struct advise_changes shared_changes; // from the main file that all jobs share to --config
     // fleet_answer_find sets the rest.
     struct fleet_exception *exceptions; // in the order of `order`
     uint32_t n_exceptions;
@@ -119,6 +122,9 @@ void fleet_answer_find(struct fleet_answer *answer);
 // Frees what fleet_answer_find allocated.
 void fleet_answer_release(struct fleet_answer *answer);
 
+// Appends such changes, as in "the Flink release (from 1.20.3), heartbeat.timeout and 2 more
+// options", or nothing.
+void fleet_describe_changes(const struct advise_changes *changes, struct util_text *text);
 // Appends the sentences that name the jobs which need other options or a decision.
 void fleet_add_exception_names(const struct fleet_answer *answer, struct document *document);
 // Appends those options.

@@ -11,6 +11,7 @@
 #include "database/parts.h"
 #include "fixes/cells/sequence.h"
 #include "util/allocate.h"
+#include "util/names.h"
 #include "util/sort.h"
 
 // --- the plan ------------------------------------------------------------------------------------
@@ -552,6 +553,63 @@ static void measure(struct fleet *fleet, int64_t period_ns)
     }
 }
 
+// --- what the configuration replaces -------------------------------------------------------------
+
+// Whether it replaces the same main file in several jobs, and no job has another one.
+static bool replaces_shared_file(const struct fleet *fleet)
+{
+    const char *first = NULL;
+    uint32_t n = 0;
+
+    for (const struct fleet_job *job = fleet->jobs; job < fleet->jobs + fleet->n_jobs; job++) {
+        const char *file = job->facts.replacement.file;
+
+        if (job->facts.state != FLEET_JOB || (file[0] == '\0' && !job->facts.keeps_own_options)) {
+            continue;
+        }
+        first = first != NULL ? first : file;
+        if (job->facts.keeps_own_options || !util_is_same_file(first, file)) {
+            return false;
+        }
+        n++;
+    }
+    return n > 1;
+}
+
+static void doubt_changes(const struct advise_changes *changes, struct fleet_facts *facts)
+{
+    struct util_text text = {0};
+
+    fleet_describe_changes(changes, &text);
+    if (text.size > 0) {
+        (void)snprintf(facts->doubt, sizeof(facts->doubt),
+                       "--config replaces options of this job, which changes %s; to keep them, "
+                       "begin its config-file with that file, and set them in an overlay",
+                       util_text_string(&text));
+    }
+    util_text_release(&text);
+}
+
+// A changed copy of the file that all jobs share is a normal use, and puts no figures in doubt.
+static void note_replacements(struct fleet *fleet, struct fleet_answer *answer)
+{
+    const bool is_shared = replaces_shared_file(fleet);
+
+    for (struct fleet_job *job = fleet->jobs; job < fleet->jobs + fleet->n_jobs; job++) {
+        const struct advise_replacement *found = &job->facts.replacement;
+
+        if (job->facts.state != FLEET_JOB) {
+            continue;
+        }
+        if (!is_shared || found->loses_own) {
+            doubt_changes(&found->changes, &job->facts);
+        } else if (found->file[0] != '\0' &&
+                   found->changes.n_options >= answer->shared_changes.n_options) {
+            answer->shared_changes = found->changes;
+        }
+    }
+}
+
 // --- the whole -----------------------------------------------------------------------------------
 
 // Loads the configuration with a trivial job, so that its errors are reported only once.
@@ -613,6 +671,7 @@ bool fleet_run(struct fleet *fleet, const struct fleet_options *options,
     const bool is_open = fleet_store_open(&fleet->store, options->database, &fleet->options.input);
     if (is_open) {
         fleet_pass_read(fleet);
+        note_replacements(fleet, answer);
         answer->period_ns = options->input.rates.period_ns > 0
                                 ? options->input.rates.period_ns
                                 : fleet_recorded_period_ns(fleet->jobs, fleet->n_jobs);

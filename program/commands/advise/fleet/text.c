@@ -218,6 +218,34 @@ static void add_skipped(const struct fleet_answer *a, struct document *document)
     }
 }
 
+void fleet_describe_changes(const struct advise_changes *changes, struct util_text *text)
+{
+    const uint32_t n = changes->n_options;
+
+    if (changes->release[0] != '\0') {
+        util_text_add(text, "the Flink release (from ");
+        util_shown(text, changes->release);
+        util_text_add(text, n == 0 ? ")" : n == 1 ? ") and " : "), ");
+    }
+    util_text_add(text, changes->first);
+    if (n > 1) {
+        util_text_format(text, " and %" PRIu32 " more option%s", n - 1, n == 2 ? "" : "s");
+    }
+}
+
+static void add_shared_changes(const struct fleet_answer *a, struct document *document)
+{
+    struct util_text changes = {0};
+
+    fleet_describe_changes(&a->shared_changes, &changes);
+    if (changes.size > 0) {
+        document_format(document, DOCUMENT_TEXT, DOCUMENT_ALWAYS,
+                        "Compared with the jobs' own file, --config changes %s.",
+                        util_text_string(&changes));
+    }
+    util_text_release(&changes);
+}
+
 static void add_doubts(const struct fleet_answer *a, struct document *document)
 {
     uint32_t n = 0;
@@ -273,6 +301,7 @@ void fleet_text(const struct fleet_answer *a, const struct util_style *style,
         add_import_warning(a, false, &document);
         fleet_add_exception_names(a, &document);
         add_answer(a, &document);
+        add_shared_changes(a, &document);
         add_doubts(a, &document);
         add_range(a, &document);
         advice_monthly_add_warning(&a->advice->job.input, "the advice", &a->total[FLEET_TODAY],

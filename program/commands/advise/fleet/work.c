@@ -188,16 +188,9 @@ static void describe_doubt(const struct advise_job *job, struct fleet_facts *fac
     struct run_findings findings;
 
     run_findings_of(&job->scenario, &findings);
-    if (job->loses_own_options) {
-        (void)snprintf(facts->doubt, sizeof(facts->doubt),
-                       "--config replaces options of this job; to keep them, begin its config-file "
-                       "with that file");
-    } else {
-        const bool has_obstacle = findings.obstacle.size > 0 && findings.blocking_rule == NULL;
+    const bool has_obstacle = findings.obstacle.size > 0 && findings.blocking_rule == NULL;
 
-        fleet_take_message(facts->doubt, "",
-                           has_obstacle ? &findings.obstacle : &findings.row_doubts);
-    }
+    fleet_take_message(facts->doubt, "", has_obstacle ? &findings.obstacle : &findings.row_doubts);
     run_findings_release(&findings);
 }
 
@@ -224,6 +217,8 @@ static void describe(const struct fleet *fleet, struct fleet_job *job, struct po
         database_job_identity(&opened.scenario, facts->identity);
         describe_files(&opened, facts);
         describe_doubt(&opened, facts);
+        facts->keeps_own_options = opened.keeps_own_options;
+        facts->replacement = opened.replacement;
     }
     facts->properties = opened.context.job;
     facts->has_own_faults =
