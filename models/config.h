@@ -442,6 +442,7 @@ struct model_fault {
     int64_t factor_nano; // slow: at least 1
     enum model_fault_trigger trigger;
     struct sim_law law;       // AT_SHARE: 1e-9 of the makespan; AT, AT_TIMES, EVERY: ns
+    bool is_spread;           // AT_SHARE: that makespan is the one with all other faults
     uint32_t stage;           // WHEN
     int64_t share_nano;       // WHEN: 500000000 is 50 %
     enum model_storage_op op; // ON, or with `selects_op`

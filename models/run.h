@@ -30,6 +30,13 @@ enum model_track {
 
 enum model_invariants { MODEL_INVARIANTS_ON, MODEL_INVARIANTS_OFF };
 
+// What a run with a spread fault takes over from the run that has only the other faults.
+struct model_span {
+    int64_t duration_ns; // over which that fault is spread; 0: not known
+    int64_t sufficient_wait_ns;
+    uint32_t used_options;
+};
+
 struct model_run_options {
     enum model_invariants invariants;
     const struct sim_trace *trace; // NULL: none. Never changes a fingerprint
@@ -37,6 +44,8 @@ struct model_run_options {
     bool omits_fingerprint;        // it is then 0, which saves the time for hashing
     int64_t faultless_makespan_ns; // of that twin, for faults at a share of it; 0: not known
     int64_t horizon_ns;            // of a weighted start (faults/history.h); 0: that makespan
+    struct model_span span;        // model_run finds it unless it is known
+    bool without_spread_faults;    // the run that finds it
     uint64_t tie_seed; // 0: ties as the contract says; else a seeded permutation of them
     // Asked every few thousand events; true ends the run early (the command line's SIGINT). May be
     // NULL.
@@ -101,6 +110,14 @@ struct model_run_options model_run_again(const struct model_config *config,
 // Whether the time of a fault depends on the fault-free makespan, as a share of it or through a
 // weighted start.
 bool model_needs_makespan(const struct model_config *config);
+// Whether a fault is spread over a duration that other faults can lengthen.
+bool model_needs_span(const struct model_config *config);
+// Makes the run with only those other faults, which nobody watches. Returns model_run's codes.
+[[nodiscard]] int model_run_for_span(const struct model_config *config,
+                                     const struct model_run_options *options,
+                                     struct sim_arena *arena, struct model_result *result);
+// The span that the result of such a run gives.
+struct model_span model_span_of(const struct model_result *result, int64_t faultless_makespan_ns);
 // Whether a run can differ from its twin: it has faults, or its first master can lose a timer.
 bool model_differs_from_twin(const struct model_config *config);
 

@@ -181,6 +181,18 @@ void model_digest_faults(struct model_digest *digest, const struct model_config 
     }
 }
 
+// Random numbers go by a fault's index.
+void model_digest_unspread_faults(struct model_digest *digest, const struct model_config *config)
+{
+    add_history(digest, &config->history);
+    for (uint32_t i = 0; i < config->n_faults; i++) {
+        if (!config->faults[i].is_spread) {
+            model_digest_add(digest, &i, sizeof(i));
+            add_fault(digest, &config->faults[i]);
+        }
+    }
+}
+
 // A fault that strikes a process at a time leaves only its draws and the numbers of its events.
 // Any other one can count what happens, or is looked up by the storage.
 void model_digest_sleeping_faults(struct model_digest *digest, const struct model_config *config)

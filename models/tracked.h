@@ -74,6 +74,8 @@ bool model_digest_equals(struct model_digest a, struct model_digest b);
 struct model_digest model_digest_setup(const struct model_config *config);
 // Adds the faults.
 void model_digest_faults(struct model_digest *digest, const struct model_config *config);
+// Adds those that are not spread over the job.
+void model_digest_unspread_faults(struct model_digest *digest, const struct model_config *config);
 // Adds what the faults leave in the state of a run before the first one strikes.
 void model_digest_sleeping_faults(struct model_digest *digest, const struct model_config *config);
 // Adds what else decides when they strike.

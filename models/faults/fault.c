@@ -117,7 +117,10 @@ static void schedule_at(struct model_world *w, uint32_t fault, uint32_t target)
 
     SIM_ASSERT(f->trigger == MODEL_TRIGGER_AT || f->trigger == MODEL_TRIGGER_AT_SHARE);
     if (f->trigger == MODEL_TRIGGER_AT_SHARE) {
-        makespan_ns = w->faults.asleep ? prefix_expected_ns(w) : makespan_ns;
+        if (f->is_spread && w->options->span.duration_ns > 0)
+            makespan_ns = w->options->span.duration_ns;
+        else if (w->faults.asleep)
+            makespan_ns = prefix_expected_ns(w);
         at_ns =
             (int64_t)wide_muldiv((uint64_t)at_ns, (uint64_t)makespan_ns, (uint64_t)SIM_LAW_NANO);
     }
@@ -132,6 +135,9 @@ static int arm_at(struct model_world *w, uint32_t fault)
     if (f->trigger == MODEL_TRIGGER_AT_SHARE && !w->faults.asleep &&
         w->options->faultless_makespan_ns <= 0) {
         return SIM_EINVAL;
+    }
+    if (f->is_spread && w->options->without_spread_faults) {
+        return 0;
     }
     if (f->process == MODEL_PROCESS_WORKER && f->target == MODEL_TARGET_EACH) {
         for (uint32_t i = 0; i < w->config->cluster.workers; i++) {

@@ -127,7 +127,7 @@ void chart_crash_curve_svg(const struct run_crash_curve *curve, const struct sta
     struct crash_chart chart = {
         .title = title,
         .stages = stages,
-        .to_ns = (double)curve->faultless_ns,
+        .to_ns = (double)curve->span_ns,
         .has_one_seed = true,
         .plots = {{MODEL_QUANTITY_DURATION, "effective delay", .dots = dots},
                   {MODEL_QUANTITY_SLOT_TIME, "lost work (slot time), with its main cause",

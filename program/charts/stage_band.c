@@ -71,11 +71,14 @@ static void assign_rows(struct stage_band *band)
     band->n_bars = n_placed;
 }
 
-int stage_band_make(struct stage_band *band, const struct model_config *config)
+int stage_band_make(struct stage_band *band, const struct model_config *config,
+                    int64_t faultless_ns)
 {
     struct sim_trace observer = {gather, band};
-    struct model_run_options options = {
-        .invariants = MODEL_INVARIANTS_OFF, .trace = &observer, .without_faults = true};
+    struct model_run_options options = {.invariants = MODEL_INVARIANTS_OFF,
+                                        .trace = &observer,
+                                        .without_faults = config->n_faults == 0,
+                                        .faultless_makespan_ns = faultless_ns};
     struct model_result result = {.n_stages = 0};
     struct sim_arena arena;
 

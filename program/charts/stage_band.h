@@ -20,8 +20,9 @@ struct stage_band {
     uint32_t n_omitted; // stages for which no row has room
 };
 
-// Simulates the job without faults. Returns 0 or an error of model_run. To be released in any case.
-int stage_band_make(struct stage_band *band, const struct model_config *config);
+// Simulates the job. Returns 0 or an error of model_run. To be released in any case.
+int stage_band_make(struct stage_band *band, const struct model_config *config,
+                    int64_t faultless_ns);
 // The height of the drawn band.
 double stage_band_height(const struct stage_band *band);
 // Draws the band from `top` downwards.

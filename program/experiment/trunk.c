@@ -221,6 +221,37 @@ static int find_twin(const struct run *run, struct model_result *twin)
                : simulate_twin(run, &run->request->scenario->config, twin);
 }
 
+// All failure types of a job have the same span. Its run has an arena of its own, so that the saved
+// state survives. A weighted run finds its spans itself, because they depend on its start.
+static int find_span(const struct run *run, struct model_run_options *options)
+{
+    const struct model_config *config = &run->request->scenario->config;
+    struct model_digest key = run->trunk->family;
+    struct model_result others = {0};
+    int error = 0;
+
+    if (!model_needs_span(config) || config->history.sampling == MODEL_SAMPLING_WEIGHTED) {
+        return 0;
+    }
+    model_digest_add(&key, &options->faultless_makespan_ns, sizeof(options->faultless_makespan_ns));
+    model_digest_unspread_faults(&key, config);
+    if (!recall(run, key, &others)) {
+        struct sim_arena arena;
+
+        run->trunk->n_simulations++;
+        experiment_counter_increment(run->trunk->options.simulations);
+        sim_arena_init(&arena, run->trunk->options.memory_bytes);
+        error = model_run_for_span(config, options, &arena, &others);
+        sim_arena_release(&arena);
+        if (error == 0) {
+            remember(run, key, &others);
+        }
+    }
+    options->span = model_span_of(&others, options->faultless_makespan_ns);
+    model_result_release(&others);
+    return error;
+}
+
 // `result` has the twin, and receives the run. If successors need it, the run saves its state at
 // the exact time of its first fault.
 static int simulate_faults(const struct run *run, struct model_result *result)
@@ -229,6 +260,12 @@ static int simulate_faults(const struct run *run, struct model_result *result)
     const struct model_config *config = &run->request->scenario->config;
     struct model_run_options options = options_of(run);
 
+    options.faultless_makespan_ns = result->makespan_ns > 0 ? result->makespan_ns : 1;
+    int error = find_span(run, &options);
+
+    if (error != 0) {
+        return error;
+    }
     if (!fits_state(run)) {
         experiment_trunk_forget(trunk);
     }
@@ -239,8 +276,7 @@ static int simulate_faults(const struct run *run, struct model_result *result)
     trunk->n_simulations++;
     experiment_counter_increment(trunk->options.simulations);
     trunk->n_continued += trunk->prefix.world != NULL ? 1 : 0;
-    options.faultless_makespan_ns = result->makespan_ns > 0 ? result->makespan_ns : 1;
-    int error = model_run_beside(config, &options, &trunk->arena, result);
+    error = model_run_beside(config, &options, &trunk->arena, result);
     trunk->prefix.branches = false;
     if (saves) {
         note_state(run, config, true);

@@ -694,7 +694,8 @@ static const struct scenario_option rows[] = {
      "Name in results and overrides. The default is fault-<index>.", NULL},
     {SCENARIO_SECTION_FAULT, "at", SCENARIO_SPECIAL,
      "duration, percentage or a distribution of either", 0, 0, NULL, 0, NONE, NONE,
-     "Trigger: a time, or a share of the fault-free duration. With values or trace, the fault "
+     "Trigger: a time, or a share of the fault-free duration. The first fault that is uniform from "
+     "0% to 100% covers the duration with all other faults. With values or trace, the fault "
      "occurs at each time of that list, which cannot have shares. See also `history-start`.",
      NULL},
     {SCENARIO_SECTION_FAULT, "every", SCENARIO_LAW, NULL, 0, 0, NULL, 0, MODEL(fault, law), NONE,

@@ -47,6 +47,7 @@ recoup_test(cli.clusters IN quick sanitized PYTHON test_clusters.py ${recoup})
 recoup_test(cli.history_start IN quick sanitized COST 15 PYTHON test_history_start.py ${recoup})
 # The number of seeds for the intervals, and of histories for the tuning.
 recoup_sample(histories "10;1" "10;5" "200;20")
+recoup_test(cli.random_times IN quick sanitized COST 2 PYTHON test_random_times.py ${recoup})
 recoup_test(cli.history_weights IN quick sanitized COST 15 PYTHON test_history_weights.py ${recoup})
 recoup_test(cli.history_costs IN release COST 30 PYTHON test_history_costs.py ${recoup} ${histories})
 recoup_test(cli.failure_history IN quick release COST 10 PYTHON test_failure_history.py ${recoup})

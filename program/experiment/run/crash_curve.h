@@ -12,6 +12,7 @@ struct run_crash_curve {                         // tools/curve/runs.h fills it,
     const struct scenario *scenario;             // with its own faults
     struct scenario_failure failure;             // without a time
     int64_t faultless_ns;                        // makespan without faults
+    int64_t span_ns;                             // that the crashes cover: with the other faults
     int64_t *at_ns;                              // moments of the crashes, ascending
     const struct run_record **records;           // a run per crash, NULL where there is none
     uint32_t n;                                  // crashes that were made

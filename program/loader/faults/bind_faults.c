@@ -597,6 +597,18 @@ static void bind_fault(struct scenario_loader *loader, const struct scenario_nod
     }
 }
 
+// A failure at a random time must also reach the end of a job that its other faults delay.
+static void spread_first_random_fault(struct model_fault *faults, uint32_t n)
+{
+    for (struct model_fault *fault = faults; fault < faults + n; fault++) {
+        if (fault->trigger == MODEL_TRIGGER_AT_SHARE && fault->law.kind == SIM_LAW_UNIFORM &&
+            fault->law.a == 0 && fault->law.b == SIM_LAW_NANO) {
+            fault->is_spread = true;
+            return;
+        }
+    }
+}
+
 void scenario_bind_faults(struct scenario_loader *loader, const struct scenario_node *list)
 {
     if (list == NULL) {
@@ -613,6 +625,7 @@ void scenario_bind_faults(struct scenario_loader *loader, const struct scenario_
     for (const struct scenario_node *item = list->first; item != NULL; item = item->next, i++) {
         bind_fault(loader, item, faults, i);
     }
+    spread_first_random_fault(faults, list->count);
     loader->draft.config.faults = faults;
     loader->draft.config.n_faults = list->count;
 }

@@ -59,35 +59,55 @@ static int load_own(struct curve_command *c)
     return code;
 }
 
+// The cases without the curve's failure.
+enum { WITHOUT_FAULTS, WITH_OTHER_FAULTS, ALONE_CASES };
+
 // Finds the duration over which the failures are spread.
 static int run_alone(struct curve_command *c)
 {
     static const char *const sets[] = {"faults=[]"};
+    const char *path = c->shared.arguments->words[0];
+    struct scenario_overrides others = c->shared.overrides.scenario;
 
-    experiment_init(&c->alone, 1, c->own.config.seed, 1);
+    others.failure = &(struct scenario_failure){.type = SCENARIO_FAILURE_NONE};
+    experiment_init(&c->alone, ALONE_CASES, c->own.config.seed, 1);
     c->alone.invariants_on = true;
     c->alone.version = RECOUP_VERSION;
-    struct scenario *scenario = &c->alone.cases[0].scenario;
 
     // The warnings on the scenario have been printed with its own faults.
-    if (scenario_or_exit(scenario_load_with(scenario, c->shared.arguments->words[0],
-                                            &c->shared.overrides.scenario, sets, 1)) !=
-        SCENARIO_OK) {
-        cli_complain_input(scenario->errors, scenario->n_errors, NULL);
-        return CLI_USAGE;
+    for (uint32_t i = 0; i < ALONE_CASES; i++) {
+        struct scenario *scenario = &c->alone.cases[i].scenario;
+        const int status =
+            i == WITHOUT_FAULTS
+                ? scenario_load_with(scenario, path, &c->shared.overrides.scenario, sets, 1)
+                : scenario_load(scenario, path, &others);
+
+        if (scenario_or_exit(status) != SCENARIO_OK) {
+            cli_complain_input(scenario->errors, scenario->n_errors, NULL);
+            return CLI_USAGE;
+        }
     }
     cli_signals_watch(&c->shared.signals);
     int code = cli_many_execute(&c->shared, &c->alone);
 
-    code = code == CLI_DONE ? cli_many_check_runs(&c->alone, 0) : code;
-    const struct run_record *record = &c->alone.runs[0].record;
+    for (uint32_t i = 0; code == CLI_DONE && i < ALONE_CASES; i++) {
+        code = cli_many_check_runs(&c->alone, i);
+    }
+    const struct run_record *record = &c->alone.runs[WITHOUT_FAULTS].record;
+    const struct run_record *delayed = &c->alone.runs[WITH_OTHER_FAULTS].record;
 
     if (code == CLI_DONE && record->facts.state != MODEL_JOB_FINISHED) {
         cli_complain("cannot compute a curve, because the job ends as %s even without faults",
                      model_job_state_name((enum model_job_state)record->facts.state));
         return CLI_FAILED;
     }
-    c->curve.result.faultless_ns = run_crash_curve_cost(record, RUN_COST_MAKESPAN);
+    const int64_t faultless_ns = run_crash_curve_cost(record, RUN_COST_MAKESPAN);
+    const int64_t delayed_ns = delayed->facts.state == MODEL_JOB_FINISHED
+                                   ? run_crash_curve_cost(delayed, RUN_COST_MAKESPAN)
+                                   : 0;
+
+    c->curve.result.faultless_ns = faultless_ns;
+    c->curve.result.span_ns = delayed_ns > faultless_ns ? delayed_ns : faultless_ns;
     return code;
 }
 
@@ -118,9 +138,12 @@ static int print(struct curve_command *c)
         run_crash_curve_csv(&curve, &screen.text);
     } else if (cli_arguments_is(c->shared.arguments, "format", "svg")) {
         struct stage_band stages;
+        const uint32_t shown =
+            curve.span_ns > curve.faultless_ns ? WITH_OTHER_FAULTS : WITHOUT_FAULTS;
 
         // The same run has succeeded before, so only memory can be lacking.
-        if (stage_band_make(&stages, &c->alone.cases[0].scenario.config) != 0) {
+        if (stage_band_make(&stages, &c->alone.cases[shown].scenario.config, curve.faultless_ns) !=
+            0) {
             util_out_of_memory();
         }
         chart_crash_curve_svg(&curve, &stages, &screen.text);

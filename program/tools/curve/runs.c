@@ -13,8 +13,8 @@ static int64_t crash_time_ns(const struct run_crash_curve *result, uint32_t poin
 {
     int64_t halves = 2 * (int64_t)result->asked;
     int64_t position = 2 * (int64_t)point + 1;
-    int64_t half_ns = result->faultless_ns / halves;
-    int64_t at_ns = half_ns * position + result->faultless_ns % halves * position / halves;
+    int64_t half_ns = result->span_ns / halves;
+    int64_t at_ns = half_ns * position + result->span_ns % halves * position / halves;
 
     // Whole milliseconds make the command that reproduces the crash easier to read.
     return half_ns > NS_PER_S ? at_ns - at_ns % NS_PER_MS : at_ns;

@@ -137,6 +137,7 @@ static void put_failures(struct util_json *json, const struct scenario *scenario
     struct util_text set = {0};
 
     util_json_put_string(json, "failure", scenario_failure_info(failure.type)->name);
+    util_json_put_bool(json, "keepsFaults", scenario_count_kept_faults(scenario) > 0);
     util_json_put_array(json, "failures");
     failure.at = "TIME";
     for (failure.type = 0; failure.type < SCENARIO_FAILURE_COUNT; failure.type++) {

@@ -897,7 +897,12 @@ function showFailure(run) {
   const at = run?.result.failovers[0]?.at_ns ?? run?.strikes[0]?.[1];
   const share = state.crash === null && faultless > 0 && at >= 0
     ? Math.round(100 * at / faultless) : null;
-  const text = state.crash !== null ? `at ${state.crash}% of the job`
+  // A failure must be able to hit the end of a job that its other faults delay.
+  if (data.keepsFaults && state.crash === null && faultless > 0 && run.result.job.delay_ns > 0) {
+    moment.max = Math.min(1000, Math.ceil(100 + 100 * run.result.job.delay_ns / faultless));
+  }
+  const text = state.crash > 100 ? `at ${state.crash}% of the usual duration`
+    : state.crash !== null ? `at ${state.crash}% of the job`
     : `as in the scenario${share === null ? '' : ` (${share}%)`}`;
   moment.value = state.crash ?? share ?? moment.value;
   moment.setAttribute('aria-valuetext', text);
