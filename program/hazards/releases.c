@@ -13,6 +13,18 @@ enum flink_exposure hazard_exposure_to(const struct hazard_check *check,
                : flink_exposure_to(defect, release);
 }
 
+static const char *find_remedy(const struct hazard_context *context)
+{
+    if (context->scenario == NULL) {
+        return "state the release with the image's tag, or with an overlay such as "
+               "`flinkVersion: v1_20_6`";
+    }
+    // The key of an imported job is the release of a past run, which cannot fill a template.
+    return context->scenario->is_imported && config_find_release_template(context->config) != NULL
+               ? "pass the rendered file, in which the image has its tag"
+               : "state the release with the scenario key " FLINK_RELEASE_KEY;
+}
+
 bool hazard_is_exposed(struct hazard_check *check)
 {
     struct hazard_finding *finding = check->finding;
@@ -23,11 +35,7 @@ bool hazard_is_exposed(struct hazard_check *check)
     char risk[HAZARD_VALUE_SIZE];
     (void)snprintf(risk, sizeof(risk), "the job loses rows on %s, and no file shows its release",
                    finding->hazard->defect->releases);
-    hazard_doubt_rows(check, risk,
-                      check->context->scenario != NULL
-                          ? "state the release with the scenario key " FLINK_RELEASE_KEY
-                          : "state the release with the image's tag, or with an overlay such as "
-                            "`flinkVersion: v1_20_6`");
+    hazard_doubt_rows(check, risk, find_remedy(check->context));
     finding->severity = finding->severity == HAZARD_ERROR ? HAZARD_WARNING : finding->severity;
     return true;
 }

@@ -150,8 +150,10 @@ class Hudi(DraftCase):
         draft = fault(self.hudi(), "13 s", "taskmanager")
         draft.script = catalog("hudi") + INTO
         self.assertEqual(self.cause(draft), REPEATED)
+        self.assertIn("SINK-TWICE", self.screen(draft, name="lint"))
         draft.commit["sink"] = "hudi-upsert"
         self.assertEqual(self.cause(draft), FINISHED)
+        self.assertNotIn("SINK-TWICE", self.screen(draft, name="lint"))
 
 
 class Operator(DraftCase):

@@ -223,7 +223,18 @@ static bool writes_without_transactions(const struct hazard_context *context)
 
 static bool appends_to_hudi(const struct hazard_context *context)
 {
-    return hazard_has_sink(context, "hudi") || hazard_has_sink(context, "hudi-bulk");
+    const struct scenario_connector *append = scenario_connectors_find("hudi");
+    // A catalog hides the write operation of its tables, which a stage can then name.
+    bool is_named_upsert =
+        hazard_job_has_sink(&context->job, scenario_connectors_find("hudi-upsert")) &&
+        !hazard_job_has_sink(&context->job, append);
+
+    for (const struct config_sink *at = hazard_script(context)->sinks; at != NULL; at = at->next) {
+        is_named_upsert &=
+            !at->is_described || config_sink_connector(context->config, at) != append;
+    }
+    return (hazard_has_sink(context, "hudi") && !is_named_upsert) ||
+           hazard_has_sink(context, "hudi-bulk");
 }
 
 static void describe_hudi(struct hazard_check *check)

@@ -92,6 +92,12 @@ static void judge_change(const struct grid *grid, const struct grid_point *point
         run_judgement_note_lines(judgement, RUN_ENTRY_WRONG_OUTPUT, "", &text);
         util_text_release(&text);
     }
+    if (findings->limits_duplicates && grid->current == GRID_NONE &&
+        ranking_count(point).silent > 0) {
+        run_judgement_note(judgement, RUN_ENTRY_ROW_DOUBT,
+                           "the wrong output may exceed the limit on SINK-TWICE; add the job's "
+                           "current values to the sweep, to compare with them");
+    }
     if (issue != NULL && issue != findings->of_files.damaging_rule) {
         util_text_format(&text, "with %s, %s (%s); see `recoup help %s`\n", point->stored_label,
                          issue->title, issue->name, issue->name);

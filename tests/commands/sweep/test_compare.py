@@ -174,6 +174,13 @@ class Comparison(Case):
         self.assertRegex(screen, r'Fail: (\d+) of 12 runs fail or hang with [^.]*, and \1 with the '
                                  'job as written')
 
+    def test_a_limit_needs_the_current_values(self) -> None:
+        self.user.write('job.yaml', SINK_JOB.replace('duration: 1 s', 'duration: 1 min'))
+        self.user.write('flink.yaml',
+                        UNFIXED + '# recoup: limit SINK-TWICE until 2999-01-01, they do harm\n')
+        self.sweep_file({'restart-strategy.type': 'exponential-delay'}, failure='taskmanager-loss')
+        self.assertEqual(self.result()['result']['verdict'], 'cannot-tell')
+
     def test_no_objective_selects_a_value_that_fails_the_sweep(self) -> None:
         self.user.write('job.yaml', OVERWRITING_JOB)
         self.sweep_file({'min-pause': '1 s, 10 s, 1 min'}, runs=12)
