@@ -46,21 +46,26 @@ void placement_begin(struct model_world *w)
 static void list_pool(struct model_world *w)
 {
     struct model_slot_pool *pool = &w->schedule.pool;
+    const struct model_bitset *free_workers = &w->schedule.free_workers;
     const uint32_t slots = w->config->cluster.slots;
 
     SIM_ASSERT(!pool->is_listed);
     pool->is_listed = true;
     pool->n_listed = 0;
-    for (uint32_t worker = w->config->cluster.workers; worker-- > 0;) {
-        if (!bitset_has(&w->schedule.free_workers, worker)) {
-            continue;
-        }
-        for (uint32_t slot = slots; slot-- > 0;) {
+    for (uint32_t worker = bitset_first(free_workers); worker != MODEL_BITSET_END;
+         worker = bitset_next(free_workers, worker + 1)) {
+        for (uint32_t slot = 0; slot < slots; slot++) {
             if (pool->kept_until_ns[(size_t)worker * slots + slot] > w->now_ns &&
                 schedule_is_slot_free(w, worker, slot)) {
                 pool->listed[pool->n_listed++] = worker * slots + slot;
             }
         }
+    }
+    for (uint32_t low = 0, high = pool->n_listed; low + 1 < high; low++) {
+        const uint32_t lower = pool->listed[low];
+
+        pool->listed[low] = pool->listed[--high];
+        pool->listed[high] = lower;
     }
 }
 

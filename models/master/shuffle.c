@@ -272,7 +272,8 @@ static bool is_read(const struct model_world *w, const struct recoup_edge_spec *
         recoup_pointwise_consumers(w->stages[edge->producer].parallelism, count, subtask, &first,
                                    &count);
     }
-    for (uint32_t i = first; i < first + count; i++) {
+    // Subtasks start in order, so the last ones most likely end the search.
+    for (uint32_t i = first + count; i-- > first;) {
         uint32_t reader = finished_attempt(w, edge->consumer, i);
 
         if (reader == MODEL_NONE || world_attempt(w, reader)->incarnation < masters.first ||
