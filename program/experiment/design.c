@@ -37,7 +37,7 @@ static void lend(const struct scenario *lender, const struct scenario_failure *f
         SIM_ALWAYS(fault != NULL && fault->trigger == MODEL_TRIGGER_AT_SHARE);
         struct model_fault *copy = &one->faults[i < first_kept ? i : n_kept + i];
         *copy = *fault;
-        copy->is_spread = true;
+        copy->is_spread = lender->config.faults[0].is_spread; // the loader marks only one
         if (i > 0 || !sequence->repeats_cell) {
             sim_law_constant(&copy->law, sequence->strikes[i].share_nano);
         }

@@ -24,6 +24,8 @@ JOB = f'/jobs/{ID}'
 VERTEX = next(path for path in FLINK['jobmanager'] if '/vertices/' in path)
 SECRET = 'hunter2-"\\x'
 FEW = ('--runs', 2, '--no-tune')
+# The recorded clusters have a local storageDir, so a run without a failed check cannot tell.
+VERDICTS = 0, 1, 4
 
 
 class UrlCase(Case):
@@ -95,7 +97,7 @@ class Jobs(UrlCase):
         for command, *options in (('run',), ('run', '--runs', 2), ('curve', '--points', 2),
                                   ('explain',), ('advise', *FEW)):
             with self.subTest(command):
-                by_url, by_file = (self.recoup(command, job, *options, codes=(0, 1)).stdout
+                by_url, by_file = (self.recoup(command, job, *options, codes=VERDICTS).stdout
                                    for job in (url, archive))
                 self.assertEqual(by_url.replace(url, 'JOB').split(),
                                  by_file.replace(str(archive), 'JOB').split())
@@ -147,7 +149,7 @@ class Configurations(UrlCase):
         history.edit('/config', lambda config: config.update({'flink-version': '2.1.0'}))
         for url in (self.serve(recording=recording).url, f'{history.url}/jobs/{recording["job"]}'):
             self.assertIn('Flink 2.3', self.recoup('run', archive, '--config', url,
-                                                   codes=(0, 1)).stdout)
+                                                   codes=VERDICTS).stdout)
 
     def test_a_history_server_has_no_configuration_of_its_own(self):
         server = self.serve('history-server')
@@ -185,7 +187,7 @@ class Configurations(UrlCase):
         self.assertNotIn('REG-TWICE',
                          [finding['rule'] for finding in report['configurations'][0]['findings']])
         self.recoup('run', self.archive(), '--config', server.url, '--overlay', overlay,
-                    codes=(0, 1))
+                    codes=VERDICTS)
 
     def test_an_import_runs_offline(self):
         server = self.serve(recording=RECORDINGS['2.3.0'])
@@ -194,7 +196,7 @@ class Configurations(UrlCase):
         scenario = self.folder / f'{ID}.yaml'
         self.assertRegex(scenario.read_text(), r'(?s)flink-2\.3\n.*heartbeat\.timeout: 77 s\n')
         self.assertNotRegex(scenario.read_text(), r'127\.0\.0\.1|http|hunter2|config-file')
-        self.recoup('run', scenario, codes=(0, 1), PATH='')
+        self.recoup('run', scenario, codes=VERDICTS, PATH='')
 
     def test_files_cannot_cause_requests(self):
         server, scenario = self.serve(), self.home / 'job.yaml'
@@ -345,7 +347,7 @@ class Errors(UrlCase):
             for words in ((word,), ('run', archive, word), ('report', word), ('postmortem', word)):
                 with self.subTest(words):
                     self.recoup(*words, codes=(2,))
-        self.recoup('run', archive.rename(self.home / 'a:b@c?d=e'), codes=(0, 1))
+        self.recoup('run', archive.rename(self.home / 'a:b@c?d=e'), codes=VERDICTS)
 
     def test_bad_addresses_and_settings_cause_no_request(self):
         server = self.serve()
@@ -409,7 +411,7 @@ class Access(UrlCase):
             with self.subTest(command):
                 self.recoup(command, url, '--config', server.url, *options, RECOUP_TOKEN=SECRET,
                             PATH=self.home,
-                            codes=(0, 1) if command in ('run', 'check', 'fuzz') else (0,))
+                            codes=(0,) if command in ('import', 'bless') else VERDICTS)
         self.assertTrue((self.folder / 'baselines' / f'{ID}.yaml').exists())
         for path in (log, *self.folder.rglob('*.*')):
             self.assertNotIn(b'hunter2', path.read_bytes(), path)
@@ -419,7 +421,7 @@ class Access(UrlCase):
             'SELECT command, seed, fingerprint FROM run JOIN point ON point.id = point_id'
         ).fetchone()
         again = self.recoup(*shlex.split(command), '--seed', seed, '--format', 'json',
-                            RECOUP_TOKEN=SECRET, codes=(0, 1))
+                            RECOUP_TOKEN=SECRET, codes=VERDICTS)
         self.assertEqual(json.loads(again.stdout)['fingerprint'], fingerprint)
 
     def test_netrc(self):

@@ -153,6 +153,7 @@ static void make_fault_constant(struct model_fault *fault)
     make_constant(&fault->law);
     if (fault->trigger == MODEL_TRIGGER_AT_SHARE) {
         fault->trigger = MODEL_TRIGGER_AT;
+        fault->is_spread = false;
         fault->law.a *= 100;
     }
 }
