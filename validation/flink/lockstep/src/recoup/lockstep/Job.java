@@ -115,6 +115,16 @@ final class Job {
                 .orElse(isRaised ? capacity : JobVertex.MAX_PARALLELISM_DEFAULT);
     }
 
+    /**
+     * The same, unless it only repeats the cluster's maximum. In a StreamGraph, a stated maximum
+     * spreads to a forward producer, which then no longer shares its input with other stages.
+     */
+    int ownMaxParallelism(int stage) {
+        int max = maxParallelism(stage);
+        return max == config.get(BatchExecutionOptions.ADAPTIVE_AUTO_PARALLELISM_MAX_PARALLELISM)
+                ? JobVertex.MAX_PARALLELISM_DEFAULT : max;
+    }
+
     private boolean sharesOutput(int stage, int other) {
         return inputs(stage).stream().anyMatch(own -> inputs(other).stream()
                 .anyMatch(input -> input.index("output") == own.index("output")));

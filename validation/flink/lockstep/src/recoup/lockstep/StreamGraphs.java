@@ -83,7 +83,7 @@ final class StreamGraphs {
         graph.setSupportsConcurrentExecutionAttempts(index, stage.flag("copies"));
         graph.setParallelism(index, stage.flag("auto") ? 1 : stage.index("capacity"),
                 !stage.flag("auto"));
-        graph.setMaxParallelism(index, job.maxParallelism(index));
+        graph.setMaxParallelism(index, job.ownMaxParallelism(index));
         for (int i = 0; i < edges.size(); i++) {
             connect(edges.get(i), index, i + 1);
         }
