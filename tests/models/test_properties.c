@@ -631,6 +631,7 @@ static bool draws(const struct model_fault *fault)
 static void check_idle_fault(const struct drawn *d, const struct model_test *t,
                              int64_t faultless_ns, struct failure *f)
 {
+    struct model_run_options options = {.faultless_makespan_ns = faultless_ns};
     struct model_test without;
     uint32_t idle = 0;
 
@@ -642,10 +643,16 @@ static void check_idle_fault(const struct drawn *d, const struct model_test *t,
         if (draws(&t->faults[i]))
             return;
     build(d, &without);
+    // The idle fault can fire in the run that gives a spread fault its time, so that time is kept.
+    if (model_needs_span(&without.config)) {
+        must_run(model_run_for_span(&without.config, &options, &without.arena, &without.result), f);
+        options.span = model_span_of(&without.result, faultless_ns);
+        model_result_release(&without.result);
+    }
     without.config.n_faults--;
     for (uint32_t i = idle; i < without.config.n_faults; i++)
         without.faults[i] = without.faults[i + 1];
-    run_twin(&without, false, faultless_ns, f);
+    must_run(model_run(&without.config, &options, &without.arena, &without.result), f);
     if (f->property[0] == '\0') {
         compare_work(&t->result, &without.result, 1, 0, "M9", f);
         for (int layer = 2; layer < 6; layer++)
