@@ -193,8 +193,6 @@ static void find_base(struct advise_job *job, const struct scenario *original)
         (void)snprintf(job->note, sizeof(job->note),
                        "The advice is for Flink, so these runs do not use the profile hardened.");
     }
-    // A fleet requires a configuration, so it has no other way to advise its jobs as written.
-    job->keeps_own_options = job->input.is_in_fleet && extends_config(original->cluster, config);
     if (job->input.config != NULL && !job->keeps_own_options) {
         hazard_overrides_add_config(config, job->input.config_path, &job->base);
     }
@@ -237,16 +235,16 @@ static int load(const struct advise_job *job, struct scenario *scenario)
 }
 
 // A key of the scenario may be valid only with the configuration, and its profile must still count.
-// Errors that matter come up again in the next load.
-static void load_original(const struct advise_job *job, struct scenario *original)
+// Errors that matter come up again in the next load. Returns whether it is valid as written.
+static bool load_original(const struct advise_job *job, struct scenario *original)
 {
     struct hazard_overrides sets = {0};
     if (scenario_or_exit(load(job, original)) == SCENARIO_OK) {
-        return;
+        return true;
     }
     scenario_release(original);
     if (job->input.config == NULL) {
-        return;
+        return false;
     }
     hazard_overrides_add_config(job->input.config, job->input.config_path, &sets);
     if (scenario_or_exit(scenario_load_with(original, job->input.path, job->input.overrides,
@@ -254,6 +252,7 @@ static void load_original(const struct advise_job *job, struct scenario *origina
         scenario_release(original);
     }
     hazard_overrides_release(&sets);
+    return false;
 }
 
 // --- the failure that the sweep tunes for --------------------------------------------------------
@@ -373,7 +372,9 @@ enum advise_status advise_job_open(struct advise_job *job, const struct advise_i
     if (input->path != NULL) {
         struct scenario original = {0};
         job->cache = experiment_cache_create(CACHE_BYTES);
-        load_original(job, &original);
+        // A fleet requires a configuration, so it has no other way to advise its jobs as written.
+        job->keeps_own_options = load_original(job, &original) && input->is_in_fleet &&
+                                 extends_config(original.cluster, input->config);
         find_base(job, &original);
         job->n_common = job->base.n_sets;
         if (check_loaded(job, load(job, &job->scenario), &job->scenario)) {

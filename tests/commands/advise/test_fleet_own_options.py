@@ -152,6 +152,11 @@ class OwnOptions(workspace.Workspace):
         self.assertEqual(screen.count('--config changes execution.batch.speculative.enabled.'), 1)
         self.assertNotIn('in doubt', screen)
 
+    def test_a_job_may_be_valid_only_with_the_configuration(self):
+        self.configure(CLUSTER)
+        self.put_job('b', 'config', {'no.such-option': 1})
+        self.assertIn('b.yaml', [job['job'] for job in self.json(*FLEET)['jobs']])
+
     def test_rows_outside_the_period_put_the_month_in_doubt(self):
         self.configure(CLUSTER)
         self.write('crashes.csv', 'time\n2026-02-03T14:00:00Z\n2026-06-03T14:00:00Z\n')
