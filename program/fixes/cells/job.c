@@ -372,8 +372,9 @@ enum advise_status advise_job_open(struct advise_job *job, const struct advise_i
     if (input->path != NULL) {
         struct scenario original = {0};
         job->cache = experiment_cache_create(CACHE_BYTES);
+        job->needs_config = !load_original(job, &original);
         // A fleet requires a configuration, so it has no other way to advise its jobs as written.
-        job->keeps_own_options = load_original(job, &original) && input->is_in_fleet &&
+        job->keeps_own_options = !job->needs_config && input->is_in_fleet &&
                                  extends_config(original.cluster, input->config);
         find_base(job, &original);
         job->n_common = job->base.n_sets;

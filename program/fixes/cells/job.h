@@ -129,6 +129,7 @@ struct advise_job {
     char note[160]; // where the configuration contradicts the scenario, or ""
     // In a fleet: its files extend the given configuration, so it runs as written.
     bool keeps_own_options;
+    bool needs_config; // the scenario is invalid as written
     struct advise_replacement replacement; // in a fleet; zeroed if it runs as written
     bool replaces_profile; // the scenario states `hardened`, but the runs are of Flink
     // An axis changes a key of the failure itself, as "faults.0.at" does in a job without faults.

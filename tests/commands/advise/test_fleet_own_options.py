@@ -154,8 +154,11 @@ class OwnOptions(workspace.Workspace):
 
     def test_a_job_may_be_valid_only_with_the_configuration(self):
         self.configure(CLUSTER)
-        self.put_job('b', 'config', {'no.such-option': 1})
-        self.assertIn('b.yaml', [job['job'] for job in self.json(*FLEET)['jobs']])
+        self.put_job('b', 'config', {'execution.batch.job-recovery.enabld': 'true'})
+        (job,) = self.json(*FLEET)['jobs']
+        self.assertIn('invalid without --config', job['doubt'])
+        self.recoup('lint', 'jobs/b.yaml', codes=(2,))
+        self.assertIn('enabld', self.errors)
 
     def test_rows_outside_the_period_put_the_month_in_doubt(self):
         self.configure(CLUSTER)

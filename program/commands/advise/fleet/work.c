@@ -187,6 +187,13 @@ static void describe_doubt(const struct advise_job *job, struct fleet_facts *fac
 {
     struct run_findings findings;
 
+    // Its own options may have been replaced, and cannot be compared with the given ones.
+    if (job->needs_config) {
+        (void)snprintf(facts->doubt, sizeof(facts->doubt),
+                       "it is invalid without --config, which replaces its own options; "
+                       "`recoup lint JOB` shows the error");
+        return;
+    }
     run_findings_of(&job->scenario, &findings);
     const bool has_obstacle = findings.obstacle.size > 0 && findings.blocking_rule == NULL;
 
