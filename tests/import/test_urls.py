@@ -403,6 +403,7 @@ class Access(UrlCase):
         wrapper.write_text(f'#!/bin/sh\necho "$@" >> {log}\nexec {shutil.which("curl")} "$@"\n')
         wrapper.chmod(0o700)
         self.assert_fails(('run', url), 2, 'check the token', RECOUP_TOKEN='hunter2')
+        codes = {'import': (0,), 'bless': (0,), 'sweep': (4,)}
         for command, *options in (
                 ('import',), ('run', '--db', 'a.db', '--trail', 'a.trail', '--trace', 'a.json'),
                 ('sweep', '--vary', 'min-pause=1s', '--runs', 2),
@@ -411,7 +412,7 @@ class Access(UrlCase):
             with self.subTest(command):
                 self.recoup(command, url, '--config', server.url, *options, RECOUP_TOKEN=SECRET,
                             PATH=self.home,
-                            codes=(0,) if command in ('import', 'bless') else VERDICTS)
+                            codes=codes.get(command, VERDICTS))
         self.assertTrue((self.folder / 'baselines' / f'{ID}.yaml').exists())
         for path in (log, *self.folder.rglob('*.*')):
             self.assertNotIn(b'hunter2', path.read_bytes(), path)
