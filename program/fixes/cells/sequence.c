@@ -81,7 +81,7 @@ struct advise_weights advise_weigh_run(const struct advise_exposure *exposure,
     return (struct advise_weights){first * (1 - second), first * second};
 }
 
-// Times are shares of the fault-free duration. Returns that of the first failure that is left out.
+// Times are shares of the job's duration. Returns that of the first failure that is left out.
 static double draw_sequence(const struct process *p, uint32_t index,
                             struct experiment_sequence *sequence)
 {
