@@ -134,16 +134,24 @@ static void unknown_config_key(struct scenario_loader *loader, const struct scen
                                         : "; see `recoup list options`");
 }
 
+// Flink has options that are two letters apart, such as those with min and max, but none closer.
+bool scenario_config_key_is_slip(const struct scenario_nearest *nearest)
+{
+    return nearest->best != NULL &&
+           nearest->distance <=
+               (config_key_is_flink(nearest->written) ? 1 : SCENARIO_SLIP_LETTERS_MAX);
+}
+
 // Flink ignores such a key in a cluster's file, but a scenario's author meant the option.
 static bool is_misspelled(struct scenario_loader *loader, const struct scenario_node *node)
 {
     struct scenario_nearest nearest;
-    if (node->from_file || config_key_is_flink(node->key)) {
+    if (node->from_file) {
         return false;
     }
     scenario_nearest_init(&nearest, node->key);
     offer_all(loader, &nearest);
-    return nearest.best != NULL && nearest.distance <= SCENARIO_SLIP_LETTERS_MAX;
+    return scenario_config_key_is_slip(&nearest);
 }
 
 // Whether a key that is not modelled has Flink's default anyway.

@@ -560,6 +560,8 @@ void scenario_check_unsimulated(struct scenario_loader *loader);
 
 // The keys and rules of Flink's configuration (config_keys.c).
 bool scenario_config_key_is_modelled_prefix(const char *key);
+// Whether an unknown key is a misspelling of the nearest option, and not another option.
+bool scenario_config_key_is_slip(const struct scenario_nearest *nearest);
 const struct scenario_option *scenario_config_find(const char *key);  // older names, too
 // The node of `key` in a flat `config`, by the name that counts for Flink; NULL if there is none.
 const struct scenario_node *scenario_config_node(const struct scenario_node *config,

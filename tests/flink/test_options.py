@@ -107,6 +107,26 @@ class Options(unittest.TestCase):
                              {key for key in keys - names(version).keys()
                               if not key.startswith('kubernetes.operator.')}, version)
 
+    def test_a_slip_in_any_known_option_is_reported(self):
+        keys = sorted(key for key in self.table if key in FLINK['1.20'])
+        missing = [key[:-2] + key[-1] for key in keys]
+        swapped = [key[:-2] + key[-1] + key[-2] for key in keys if key[-1] != key[-2]]
+        for slips in missing, swapped:
+            self.assertEqual(self.reported('UNKNOWN-KEY', '1.20', dict.fromkeys(slips, 1)),
+                             set(slips))
+        for slip in 'pekko.ask.timout', 'parallelism.defualt', 'execution.batch-shufle-mode':
+            errors = self.recoup('lint', 'job.yaml', '--set', f'config.{slip}=1')['errors']
+            self.assertIn('did you mean', str(errors), slip)
+
+    def test_a_similar_option_of_flink_is_no_slip(self):
+        options = {'slotmanager.number-of-slots.min': 1, 'slotmanager.min-total-resource.cpu': 1,
+                   'pekko.tcp.timeout': '20 s'}
+        self.assertEqual(self.reported('UNKNOWN-KEY', '1.20', options), set())
+        for key, value in options.items():
+            result = self.recoup('lint', 'job.yaml', '--set', 'profile=flink-1.20',
+                                 '--set', f'config.{key}={value}')
+            self.assertEqual(result['errors'], [], key)
+
     def test_a_patch_release_can_add_an_option(self):
         for version, patch, is_ignored in [('1.20', '.1', True), ('2.0', '.1', False),
                                            ('2.1', '.0-java17', True), ('2.1', '.1', False),

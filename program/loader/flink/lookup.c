@@ -3,6 +3,7 @@
 // Flink's keys in a configuration that no scenario has read: what counts, and what is wrong.
 #include <ctype.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "loader/flink_memory.h"
@@ -204,17 +205,22 @@ bool scenario_flink_setting_check(const struct config_setting *setting, char *te
                        setting->key);
         return true;
     }
-    bool expected = scenario_config_key_is_modelled_prefix(setting->key);
-    if (row != NULL || (!expected && config_key_is_flink(setting->key))) {
+    if (row != NULL) {
         return false;
     }
+    const bool expected = scenario_config_key_is_modelled_prefix(setting->key);
+    const size_t length = strlen(setting->key);
     struct scenario_nearest nearest;
     scenario_nearest_init(&nearest, setting->key);
     for (uint32_t i = 0; i < scenario_flink_keys_count(); i++) {
-        scenario_nearest_offer(&nearest, scenario_flink_keys_at(i)->option.key);
+        const char *known = scenario_flink_keys_at(i)->option.key;
+
+        // A cluster has hundreds of other options, and their distances take time.
+        if (expected || labs((long)strlen(known) - (long)length) <= SCENARIO_SLIP_LETTERS_MAX) {
+            scenario_nearest_offer(&nearest, known);
+        }
     }
-    // A key of someone else's, unless it is all but one of Flink's.
-    if (!expected && (nearest.best == NULL || nearest.distance > SCENARIO_SLIP_LETTERS_MAX)) {
+    if (!expected && !scenario_config_key_is_slip(&nearest)) {
         return false;
     }
     (void)snprintf(text, size, "Flink has no option %.100s.%s%s%s", setting->key,
