@@ -177,18 +177,11 @@ enum scenario_failure_type advice_worst_type(const struct advice *advice)
 
 // --- a month -------------------------------------------------------------------------------------
 
-int64_t advice_duration_ns(const struct advice *advice)
-{
-    const struct run_spread *duration =
-        &advice->effects[SCENARIO_FAILURE_NONE].current.costs[RUN_COST_FAULTLESS];
-    return duration->n > 0 ? advise_whole(duration->mean) : 0;
-}
-
 int64_t advice_period_ns(const struct advice *advice)
 {
     int64_t given_ns = advice->job.input.rates.period_ns;
     return given_ns > 0 ? given_ns
-                        : (advice_duration_ns(advice) / ASSUMED_PERIOD_NS + 1) * ASSUMED_PERIOD_NS;
+                        : (advice->duration_ns / ASSUMED_PERIOD_NS + 1) * ASSUMED_PERIOD_NS;
 }
 
 struct advise_monthly advice_estimate_month(struct advice *advice,
@@ -196,7 +189,7 @@ struct advise_monthly advice_estimate_month(struct advice *advice,
 {
     struct advise_job *job = &advice->job;
     const struct model_cluster *cluster = &job->scenario.config.cluster;
-    const int64_t duration = advice_duration_ns(advice);
+    const int64_t duration = advice->duration_ns;
     const uint64_t slots = (uint64_t)cluster->workers * cluster->slots;
     const struct advise_schedule schedule = {advice_period_ns(advice), &duration, &cluster->workers,
                                              &slots};
@@ -245,7 +238,7 @@ enum scenario_failure_type advice_costliest_type(const struct advice *advice)
 bool advice_exceeds_exposure(const struct advice *advice)
 {
     const struct advise_job *job = &advice->job;
-    return advise_exposure_of(&job->input.rates, advice_duration_ns(advice),
+    return advise_exposure_of(&job->input.rates, advice->duration_ns,
                               job->scenario.config.cluster.workers)
                .total > ADVISE_SEQUENCE_EXPOSURE_MAX;
 }

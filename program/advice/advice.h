@@ -163,6 +163,7 @@ struct advice {
     struct hazard_report changes; // the plan, and the exempt errors to suppress
     struct hazard_report risks;   // what remains with the plan
     struct advice_effect effects[SCENARIO_FAILURE_COUNT];
+    int64_t duration_ns;                // of the job as written; see advise_job_duration_ns
     struct run_outcomes fixed_outcomes; // with all fixes, and no added failure
     struct run_fault_counts faults;     // of a single job's own faults, without the changes
 
@@ -292,8 +293,6 @@ bool advice_has_type(const struct advice *advice, enum scenario_failure_type typ
 enum scenario_failure_type advice_costliest_type(const struct advice *advice);
 // The failure type with the worst result under the recommended options.
 enum scenario_failure_type advice_worst_type(const struct advice *advice);
-// The mean duration of the job without a failure; 0 if it does not finish.
-int64_t advice_duration_ns(const struct advice *advice);
 // Whether the job has too many failures in one run for a monthly estimate.
 bool advice_exceeds_exposure(const struct advice *advice);
 // The time in which the job runs once, as given or as assumed.

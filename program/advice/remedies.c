@@ -107,8 +107,7 @@ static void use_stable_nodes(struct advice *advice)
                    "which they pay off counts slot time only, not deadlines."};
     struct advice_remedy *added = add(
         advice, &remedy, (struct advise_variant){.lacks_faults = has_worker_history(advice)}, 0);
-    double usual_ns =
-        now->runs * (double)advice_duration_ns(advice) * cluster->workers * cluster->slots;
+    double usual_ns = now->runs * (double)advice->duration_ns * cluster->workers * cluster->slots;
     double lost_ns = added->month.totals[ADVISE_TOTAL_LOST_NS];
     added->break_even =
         fmax(0, (now->totals[ADVISE_TOTAL_LOST_NS] - lost_ns) / (usual_ns + lost_ns));

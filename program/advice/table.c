@@ -425,6 +425,7 @@ void advice_describe_effects(struct advice *advice)
             .change = advise_compare(job, current->of[type], chosen->cells.of[type]),
             .rating = advice_rate(advice, &advice->rows[ADVICE_AS_WRITTEN], chosen, type)};
     }
+    advice->duration_ns = advise_job_duration_ns(current->of[SCENARIO_FAILURE_NONE], 0);
     if (own != NULL) {
         advice->faults = run_fault_counts_copy(&own->faults);
     }

@@ -23,6 +23,7 @@ faults: [{faults}]
 """
 DELAYS = ('{{at: 0 s, slow: taskmanager, factor: {n}}}', '{{at: {n}5%, kill: taskmanager}}')
 RANDOM_CRASH = '{at: {uniform: {from: 0%, to: 100%}}, kill: jobmanager}'
+HIGH_AVAILABILITY = 'high-availability.type: zookeeper\nhigh-availability.zookeeper.quorum: zk\n'
 
 
 class RandomTimes(workspace.Workspace):
@@ -48,6 +49,23 @@ class RandomTimes(workspace.Workspace):
             duration_ns = self.json('run', 'job.yaml', codes=(0, 1))['job']['makespan_ns']
             points = self.json('curve', 'job.yaml', '--points', 10, codes=(0, 1))['points']
             self.assertAlmostEqual(points[-1]['at_ns'] / duration_ns, 0.95, 3, delay)
+
+    def test_a_longer_job_meets_more_failures_per_month(self):
+        (self.folder / 'jobs').mkdir()
+        self.write('jobs/job.yaml', JOB.format(seed=1, faults=DELAYS[0].format(n=4)).replace(
+            '{uniform: {from: 3 min, to: 5 min}}', '4 min'))
+        job = self.json('run', 'jobs/job.yaml')['job']
+        self.assertGreater(job['makespan_ns'], 3 * job['faultless_makespan_ns'])
+        rates = '--rate', 'crash=30', '--period', '1d'
+        self.write('valid.yaml', HIGH_AVAILABILITY + 'high-availability.storageDir: hdfs:///ha\n')
+        self.write('rejected.yaml', HIGH_AVAILABILITY)
+        for arguments in (('jobs/job.yaml', '--no-tune'),
+                          ('--jobs', 'jobs', '--config', 'valid.yaml'),
+                          ('--jobs', 'jobs', '--config', 'rejected.yaml')):
+            month = self.json('advise', *arguments, *rates)['month_today']
+            self.assertAlmostEqual(month['failures_milli'] / 1000,
+                                   30 * job['makespan_ns'] / 86400e9, 2, arguments)
+        self.assertNotIn('more per month', self.recoup('advise', *arguments, *rates))
 
     def test_a_slow_machine_does_not_hide_duplicates(self):
         self.write('job.yaml', JOB.format(seed=1, faults=DELAYS[0].format(n=4)))

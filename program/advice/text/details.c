@@ -217,7 +217,7 @@ static void describe_month(const struct advice *advice, struct util_text *text)
 {
     char value[UTIL_UNITS_SIZE];
     util_text_format(text, "The job runs %.2g%% of the time, so it meets %s failures per month.",
-                     100 * (double)advice_duration_ns(advice) / (double)advice_period_ns(advice),
+                     100 * (double)advice->duration_ns / (double)advice_period_ns(advice),
                      advice_expected_count(value, advice->rows[ADVICE_AS_WRITTEN].month.failures));
     advice_monthly_describe_limits(&advice->job.input, &advice->rows[ADVICE_AS_WRITTEN].month,
                                    text);

@@ -208,7 +208,9 @@ void advice_monthly_add_warning(const struct advise_input *input, const char *su
             is_clear = is_clear || r->after - r->before > r->margin;
         }
     }
-    if (amounts.size > 0 && before->runs > 0) {
+    // A job that never finishes costs little only because it does little.
+    if (amounts.size > 0 && before->runs > 0 &&
+        before->totals[ADVISE_TOTAL_UNFINISHED] < 0.999 * before->runs) {
         document_format(document, DOCUMENT_WARNING, DOCUMENT_ALWAYS,
                         "At your rates, %s %s more per month: %s.", subject,
                         is_clear ? "costs" : "may cost", util_text_string(&amounts));

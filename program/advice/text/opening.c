@@ -197,7 +197,7 @@ static void describe_gain(const struct advice *advice, struct util_text *text)
     util_text_format(text, " %s of work", after.text);
     // A job that never finishes loses little work only because it does little.
     if (rating_is_clear(&advice->effects[type].rating, RATING_LOST_WORK) &&
-        advice_duration_ns(advice) > 0 && strcmp(before.text, after.text) != 0) {
+        advice->duration_ns > 0 && strcmp(before.text, after.text) != 0) {
         util_text_format(text, " instead of %s", before.text);
     }
     describe_alert(advice, text);

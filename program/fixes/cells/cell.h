@@ -52,6 +52,9 @@ struct run_summary advise_summarize_job(struct advise_job *job, const struct adv
                                         uint32_t index);
 // Summarizes the runs of all jobs together.
 struct run_summary advise_summarize(struct advise_job *job, const struct advise_cell *cell);
+// The mean time in which a failure can meet one job, from its cell without a failure. That is its
+// duration with the faults that a failure does not replace, or 0 if the job cannot finish.
+int64_t advise_job_duration_ns(const struct advise_cell *usual, uint32_t index);
 // Compares two cells for one job.
 struct stats_comparison advise_compare_job(const struct advise_cell *baseline,
                                            const struct advise_cell *candidate, uint32_t index);

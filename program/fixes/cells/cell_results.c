@@ -23,6 +23,25 @@ struct run_summary advise_summarize_job(struct advise_job *job, const struct adv
     return summary;
 }
 
+// Each run counts with the span over which the model spreads a failure; see model_span_of.
+int64_t advise_job_duration_ns(const struct advise_cell *usual, uint32_t index)
+{
+    const struct stats_cell sample = cell_of(usual, index);
+    double sum_ns = 0;
+    size_t n = 0;
+
+    for (const struct run_observation *run = sample.runs; run < sample.runs + sample.n; run++) {
+        if (run->has_cost[RUN_COST_FAULTLESS]) {
+            const bool is_longer = run->outcome != MODEL_OUTCOME_HUNG &&
+                                   run->costs[RUN_COST_MAKESPAN] > run->costs[RUN_COST_FAULTLESS];
+
+            sum_ns += (double)run->costs[is_longer ? RUN_COST_MAKESPAN : RUN_COST_FAULTLESS];
+            n++;
+        }
+    }
+    return n > 0 ? (int64_t)(sum_ns / (double)n) : 0;
+}
+
 struct run_summary advise_summarize(struct advise_job *job, const struct advise_cell *cell)
 {
     struct run_summary summary;

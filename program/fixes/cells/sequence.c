@@ -11,7 +11,7 @@
 #define SEQUENCES_PER_RUN_MAX 10 // of all types together; they vary far more than single failures
 #define RARE_SHARE 0.05          // of all failures
 #define BATCH_RUNS 500u // limits the memory of their faults and records
-#define HORIZON 20.0    // fault-free durations, after which no failure is injected
+#define HORIZON 20.0    // durations of the job, after which no failure is injected
 
 enum stream { STREAM_GAP, STREAM_TYPE };
 
@@ -25,6 +25,7 @@ struct process {
     struct advise_exposure exposure;
     enum scenario_failure_type first;
     const struct database_runs *singles;
+    int64_t delayed_ns; // the duration with the scenario's other faults; 0 without any
 };
 
 bool advise_needs_sequences(const struct advise_exposure *exposure)
@@ -126,13 +127,14 @@ list_failures(const struct process *p, struct scenario_failure failures[SCENARIO
 
 // A run that outlasts its failures got further only because they stopped. It counts as hung, with
 // the costs of such a run.
-static void end_with_failures(const struct run_record *record, double end,
+static void end_with_failures(const struct process *p, const struct run_record *record, double end,
                               struct run_observation *run)
 {
     const struct run_value *values = record->facts.values;
     const struct run_value *faultless = &values[RUN_COLUMN_job_faultless_makespan_ns];
     if (faultless->null || run->outcome > MODEL_OUTCOME_FAILED ||
-        (double)values[RUN_COLUMN_job_makespan_ns].value <= end * (double)faultless->value) {
+        (double)values[RUN_COLUMN_job_makespan_ns].value <=
+            end * fmax((double)faultless->value, (double)p->delayed_ns)) {
         return;
     }
     run->outcome = MODEL_OUTCOME_HUNG;
@@ -158,11 +160,14 @@ struct database_runs *advise_simulate_sequences(struct advise_job *job,
                                                 const struct advise_variant *variant,
                                                 enum scenario_failure_type first)
 {
-    struct process p = {job,
-                        advise_exposure_of(advise_variant_rates(job, variant),
-                                           variant->durations_ns[variant->job_index],
-                                           job->scenario.config.cluster.workers),
-                        first, advise_cell_runs(variant->singles->of[first], variant->job_index)};
+    const int64_t duration_ns = variant->durations_ns[variant->job_index];
+    const struct process p = {
+        .job = job,
+        .exposure = advise_exposure_of(advise_variant_rates(job, variant), duration_ns,
+                                       job->scenario.config.cluster.workers),
+        .first = first,
+        .singles = advise_cell_runs(variant->singles->of[first], variant->job_index),
+        .delayed_ns = scenario_count_kept_faults(&job->scenario) > 0 ? duration_ns : 0};
     if (!advise_needs_sequences(&p.exposure) || p.exposure.of[first] <= 0) {
         return NULL;
     }
@@ -187,7 +192,8 @@ struct database_runs *advise_simulate_sequences(struct advise_job *job,
         ok = job->status == ADVISE_OK;
         for (uint32_t i = 0; i < request.n_sequences; i++) {
             if (ok && experiment_observe(&table, i, &runs->runs[runs->n]) > 0) {
-                end_with_failures(&table.runs[i].record, batch->ends[i], &runs->runs[runs->n++]);
+                end_with_failures(&p, &table.runs[i].record, batch->ends[i],
+                                  &runs->runs[runs->n++]);
             }
             free(batch->sequences[i].strikes);
         }

@@ -49,7 +49,7 @@ struct fleet_facts {
     uint32_t stages, workers;
     uint64_t subtasks, slots;
     int64_t start_ns, end_ns; // recorded, since 1970; or FLEET_NO_TIME
-    int64_t makespan_ns;      // recorded, or else the simulated fault-free duration
+    int64_t makespan_ns;      // recorded, or else that of advise_job_duration_ns
     bool is_inexact;          // the imported scenario does not reproduce the recorded duration
     bool is_incomplete;       // the record has only a part of the job
     bool has_own_faults;      // it needs the failure type SCENARIO

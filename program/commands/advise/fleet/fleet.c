@@ -407,11 +407,11 @@ static struct advise_variant variant_of(const struct advice *advice, uint32_t co
                                            : NULL};
 }
 
-static const struct advise_cell *crashes_of(struct advice *advice, uint32_t configuration)
+static const struct advise_cell *cell_of(struct advice *advice, uint32_t configuration,
+                                         enum scenario_failure_type type)
 {
     const struct advise_variant variant = variant_of(advice, configuration);
-    return advise_simulate(&advice->job, &variant, ADVISE_ONLY(SCENARIO_FAILURE_KILLED))
-        .of[SCENARIO_FAILURE_KILLED];
+    return advise_simulate(&advice->job, &variant, ADVISE_ONLY(type)).of[type];
 }
 
 // Flink can reject the job without one of its fixes, and it then has no duration and no delay.
@@ -437,12 +437,23 @@ static struct fleet_case summarize(struct advise_job *job, const struct advise_c
                                .later_sd_ns = later.n > 1 ? advise_whole(later.sd) : 0};
 }
 
+// A job that Flink rejects today still meets failures once it is fixed.
+static int64_t simulated_duration_ns(struct advice *advice, uint32_t index)
+{
+    const int64_t today_ns =
+        advise_job_duration_ns(cell_of(advice, FLEET_TODAY, SCENARIO_FAILURE_NONE), index);
+
+    return today_ns > 0
+               ? today_ns
+               : advise_job_duration_ns(cell_of(advice, FLEET_LINES, SCENARIO_FAILURE_NONE), index);
+}
+
 static void measure_crashes(struct fleet *fleet, uint32_t n_cases)
 {
     struct advice *advice = &fleet->advice;
-    const struct advise_cell *recommended = crashes_of(advice, FLEET_LINES);
+    const struct advise_cell *recommended = cell_of(advice, FLEET_LINES, SCENARIO_FAILURE_KILLED);
     for (uint32_t c = 0; c < n_cases; c++) {
-        const struct advise_cell *cell = crashes_of(advice, c);
+        const struct advise_cell *cell = cell_of(advice, c, SCENARIO_FAILURE_KILLED);
         for (uint32_t i = 0; i < fleet->n_jobs; i++) {
             struct fleet_job *job = &fleet->jobs[i];
             if (c == 0 && job->facts.state == FLEET_JOB) {
@@ -453,7 +464,7 @@ static void measure_crashes(struct fleet *fleet, uint32_t n_cases)
             }
             job->cases[c] = summarize(&advice->job, cell, recommended, i);
             if (job->facts.makespan_ns <= 0) {
-                job->facts.makespan_ns = job->cases[FLEET_TODAY].faultless_ns;
+                job->facts.makespan_ns = simulated_duration_ns(advice, i);
             }
         }
     }
