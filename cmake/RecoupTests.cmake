@@ -8,7 +8,7 @@ if(RECOUP_SANITIZE OR RECOUP_COVERAGE)
 endif()
 set(recoup $<TARGET_FILE:recoup>)
 # The CPU time of all tests with MERGE. A new test must fit into it, or replace another.
-set(merge_budget_s 1000)
+set(merge_budget_s 750)
 
 # recoup_sample(VARIABLE SMALL USUAL FULL): sets VARIABLE to the sample size of this build.
 function(recoup_sample variable small usual full)

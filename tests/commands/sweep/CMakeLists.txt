@@ -24,10 +24,10 @@ recoup_test(sweep.conditions_property IN release COST 10 PYTHON conditions_prope
 recoup_test(sweep.rule IN release MERGE COST 10 PYTHON test_rule.py)
 recoup_test(sweep.names IN quick sanitized PYTHON test_names.py)
 recoup_test(sweep.slow_storage IN release MERGE COST 5 PYTHON test_slow_storage.py)
-recoup_test(sweep.answer IN release MERGE COST 30 PYTHON test_answer.py)
+recoup_test(sweep.answer IN release COST 30 PYTHON test_answer.py)
 recoup_sample(rounds 1 1 10)
 recoup_test(sweep.states IN release MERGE COST 5 PYTHON test_states.py ${rounds})
-recoup_test(sweep.one_answer IN release MERGE COST 20 PYTHON test_one_answer.py ${rounds})
+recoup_test(sweep.one_answer IN release COST 50 PYTHON test_one_answer.py ${rounds})
 
 recoup_test(sweep.effort IN release MERGE COST 15 PYTHON test_effort.py Limits Stored)
 recoup_test(sweep.killed_choice IN release COST 20 PYTHON test_effort.py Killed)
@@ -48,4 +48,4 @@ recoup_test(sweep.measures IN quick release COST 10 PYTHON test_measures.py Scre
 recoup_test(sweep.guards IN release MERGE COST 5 PYTHON test_guards.py Guards Inputs)
 recoup_test(sweep.screens IN quick release COST 5 PYTHON test_guards.py Screens Causes)
 recoup_test(sweep.first_sweep IN release MERGE COST 10 PYTHON test_first_sweep.py)
-recoup_test(sweep.sweep_file IN release MERGE COST 20 PYTHON test_sweep_file.py ${recoup})
+recoup_test(sweep.sweep_file IN release COST 20 PYTHON test_sweep_file.py ${recoup})
