@@ -619,6 +619,18 @@ class Play(unittest.TestCase):
         self.assertRegex(said, 'a storage freeze.* waits .*a JobManager crash')
         self.assertNotIn('fault-', said)
 
+    def test_a_failure_can_reach_the_end_of_a_delayed_job(self):
+        last = 'return Number(document.getElementById("crash").max)'
+        job = self.write_job('kafka', '')
+        self.page(job, '--no-tune')
+        self.assertLessEqual(self.browser.run(last), 100)
+        self.page(job, '--no-tune', '--set', 'faults=[{at: 0 s, slow: taskmanager, factor: 3}]')
+        self.assertEqual(self.browser.run(last), 150)  # `recoup run` gives a delay of 49.8%
+        self.set_control('crash', 140)
+        self.assertIn('140%', self.text('command'))
+        self.assertIn('at 140% of the usual duration',
+                      self.browser.run('return document.body.innerText'))
+
     def test_text_for_a_terminal_is_set_as_prose(self):
         self.page('../docs/examples/daily', '--no-tune')
         self.assertNotIn('`', self.browser.run('return document.body.innerText'))
