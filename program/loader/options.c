@@ -200,9 +200,9 @@ static const struct scenario_option rows[] = {
      NULL},
     {SCENARIO_SECTION_STAGE, "max-parallelism", SCENARIO_COUNT32, NULL, 1, RECOUP_PARALLELISM_MAX,
      NULL, 0, MODEL(stage, max_parallelism), NONE,
-     "Maximum parallelism of a forward stage. It decides only whether a recovery loses rows "
-     "(FORWARD-EDGE). The default is the configured maximum, or 128 if recorded-parallelism "
-     "exceeds that.",
+     "Maximum parallelism of a forward stage. It decides whether a recovery loses rows "
+     "(FORWARD-EDGE), and which inputs the stage shares (SHARED-OUTPUT). The default is the "
+     "configured maximum, or 128 if recorded-parallelism exceeds that.",
      NULL},
     {SCENARIO_SECTION_STAGE, "duration", SCENARIO_LAW, NULL, 0, 0, NULL, SCENARIO_REQUIRED,
      MODEL(stage, duration), NONE, "Duration of one attempt, without deployment.", NULL},
