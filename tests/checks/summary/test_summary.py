@@ -191,8 +191,8 @@ class Summary(unittest.TestCase):
         return ' '.join(done.stderr.split())
 
     def test_the_merge_gate_has_a_budget(self):
-        self.assertEqual(self.configure('MERGE COST 600', 'COST 600', 'MERGE COST 400'), '')
-        self.assertIn('cost 1001 s', self.configure('MERGE COST 600', 'MERGE COST 401'))
+        self.assertEqual(self.configure('MERGE COST 600', 'COST 600', 'MERGE COST 150'), '')
+        self.assertIn('cost 751 s', self.configure('MERGE COST 600', 'MERGE COST 151'))
         self.assertIn('must declare its COST', self.configure('IN release MERGE'))
 
     def test_a_full_run_uses_no_cache(self):
