@@ -67,6 +67,14 @@ class RandomTimes(workspace.Workspace):
                                    30 * job['makespan_ns'] / 86400e9, 2, arguments)
         self.assertNotIn('more per month', self.recoup('advise', *arguments, *rates))
 
+    def test_a_very_slow_job_with_several_failures_does_not_count_as_hung(self):
+        self.write('job.yaml', JOB.format(seed=1, faults=DELAYS[0].format(n=60)).replace(
+            ', sink: jdbc', ''))
+        month = self.json('advise', 'job.yaml', '--no-tune', '--rate', 'crash=100', '--period',
+                          '1d', '--runs', 10)['month_with_lines']
+        self.assertGreater(month['failures_milli'], month['runs_milli'] / 2)
+        self.assertEqual(month['unfinished_milli'], 0)
+
     def test_a_slow_machine_does_not_hide_duplicates(self):
         self.write('job.yaml', JOB.format(seed=1, faults=DELAYS[0].format(n=4)))
         self.assertRegex(self.recoup('run', 'job.yaml', '--failure', 'crash', '--runs', 40,
