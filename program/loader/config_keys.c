@@ -134,7 +134,7 @@ static void unknown_config_key(struct scenario_loader *loader, const struct scen
                                         : "; see `recoup list options`");
 }
 
-// Flink has options that are two letters apart, such as those with min and max, but none closer.
+// A real option can be two letters from one that Recoup knows, as with min and max, but not one.
 bool scenario_config_key_is_slip(const struct scenario_nearest *nearest)
 {
     return nearest->best != NULL &&
