@@ -33,41 +33,25 @@ bool shuffle_is_forward(const struct model_world *w, uint32_t edge)
                                  &stages[w->edges[edge].consumer], input_of(w, edge));
 }
 
-struct limits {
-    uint32_t parallelism;     // 0: not decided
-    uint32_t max_parallelism; // 0: the job sets none for this stage
-};
-
-// What Flink knows of a stage when it builds the job graph. The model plans a forward stage with
-// its recorded parallelism, but Flink decides that later, together with its producer's.
-static struct limits limits_in_graph(const struct model_config *config,
+// The parallelism that Flink knows when it builds the job graph, or 0. The model plans a forward
+// stage with its recorded parallelism, but Flink decides that later, together with its producer's.
+static uint32_t parallelism_in_graph(const struct model_config *config,
                                      const struct model_stage *stage)
 {
     for (uint32_t k = 0; config->auto_parallelism.enabled && k < stage->n_inputs; k++) {
         const struct model_stage *producer = &config->stages[stage->inputs[k].stage];
 
         if (model_is_forward_edge(producer, stage, &stage->inputs[k])) {
-            const bool is_own = stage->max_parallelism != config->auto_parallelism.max;
-
-            return (struct limits){0, is_own ? stage->max_parallelism : 0};
+            return 0;
         }
     }
-    return (struct limits){stage->parallelism, 0};
-}
-
-static bool have_equal_limits(const struct model_config *config, const struct model_stage *a,
-                              const struct model_stage *b)
-{
-    const struct limits first = limits_in_graph(config, a);
-    const struct limits second = limits_in_graph(config, b);
-
-    return first.parallelism == second.parallelism &&
-           first.max_parallelism == second.max_parallelism;
+    return stage->parallelism;
 }
 
 // Whether the input `x` of stage `a` and the input `y` of stage `b` read one output, as in
 // StreamingJobGraphGenerator.createOrReuseOutput. The number `output` stands for the producing
-// operator, the side output and the partitioner.
+// operator, the side output, the partitioner and the consumer's maximum parallelism. A scenario
+// gives that maximum only for forward stages, so it does not show whether the others have the same.
 static bool share_output(const struct model_config *config, const struct model_stage *a,
                          const struct model_input *x, const struct model_stage *b,
                          const struct model_input *y)
@@ -77,7 +61,7 @@ static bool share_output(const struct model_config *config, const struct model_s
     return x->stage == y->stage && !producer->separate_outputs && x->output == y->output &&
            x->exchange == y->exchange && has_pointwise_output(x) == has_pointwise_output(y) &&
            model_is_forward_edge(producer, a, x) == model_is_forward_edge(producer, b, y) &&
-           have_equal_limits(config, a, b);
+           parallelism_in_graph(config, a) == parallelism_in_graph(config, b);
 }
 
 static bool edges_share_output(const struct model_world *w, uint32_t a, uint32_t b)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Which consumers of a vertex share an output. In Flink, they must read the same operator and side
-// output, with equal partitioners and parallelism. A plan shows only the partitioner's name, so the
-// recorded bytes decide the rest: a shared output is written once.
+// output, with equal partitioners, parallelism and maximum parallelism. A plan shows only the
+// partitioner's name, so the recorded bytes decide the rest: a shared output is written once.
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -24,8 +24,9 @@ struct reader { // of one producer
     struct import_edge *edge;
     const char *strategy;
     uint32_t planned_parallelism; // 0: decided at run time
-    double bytes;                 // of its output; 0: unknown
-    uint32_t first;               // the first reader whose output it could share
+    uint32_t max_parallelism;
+    double bytes;   // of its output; 0: unknown
+    uint32_t first; // the first reader whose output it could share
 };
 
 static uint32_t stage_of(const struct import_job *job, const json_t *object)
@@ -66,7 +67,10 @@ static struct reader describe_reader(const struct import_job *job, const struct 
 {
     const struct import_stage *consumer = &job->stages[edge->to];
     const json_t *inputs = vertices[edge->to].inputs;
-    struct reader reader = {edge, "", consumer->is_auto ? 0 : consumer->parallelism, 0, 0};
+    struct reader reader = {.edge = edge,
+                            .strategy = "",
+                            .planned_parallelism = consumer->is_auto ? 0 : consumer->parallelism,
+                            .max_parallelism = consumer->max_parallelism};
     double bytes = vertices[edge->to].read_bytes, own_copies = 0;
     for (size_t i = 0; i < json_array_size(inputs); i++) {
         const char *strategy = import_string(json_array_get(inputs, i), "ship_strategy");
@@ -90,7 +94,8 @@ static bool could_share(const struct reader *a, const struct reader *b)
     bool sizes_differ = a->bytes > 0 && b->bytes > 0 &&
                         fabs(a->bytes - b->bytes) > SIZE_TOLERANCE * fmax(a->bytes, b->bytes);
     return strcmp(a->strategy, b->strategy) == 0 &&
-           a->planned_parallelism == b->planned_parallelism && !sizes_differ;
+           a->planned_parallelism == b->planned_parallelism &&
+           a->max_parallelism == b->max_parallelism && !sizes_differ;
 }
 
 // Whether the readers that could share an output do so.

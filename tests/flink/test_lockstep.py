@@ -163,7 +163,9 @@ class SharedOutput(Decisions):
         scan = '{name: scan, parallelism: auto, recorded-parallelism: 2, duration: 1 s, ' \
                'inputs: [first]}'
         forward = 'forward: true, inputs: [{from: scan, exchange: pointwise}, read]'
-        for inputs, is_affected in ((forward, True), (f'max-parallelism: 16, {forward}', False),
+        # With pipeline.max-parallelism, or in the record of another cluster, all stages have it.
+        for inputs, is_affected in ((forward, True), (f'max-parallelism: 16, {forward}', True),
+                                    (forward.replace('read]', '{from: read, output: 1}]'), False),
                                     ('forward: true, inputs: [read]', False),
                                     ('inputs: [{from: read, also-pointwise: true}]', False)):
             self.write((read, first, scan, narrow, wide.replace('inputs: [read]', inputs)),

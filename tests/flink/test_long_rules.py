@@ -258,6 +258,14 @@ class Import(Case):
                                         ('Source: files', 'b', second)])
             self.assertEqual('output: 1}' in self.imported(record)[0], is_separate)
 
+    def test_consumers_with_different_maximum_parallelisms_have_separate_outputs(self):
+        for second, is_separate in (16, False), (128, True):
+            vertices = [vertex('Source: files', 0, [9, 9]),
+                        vertex('a', 9, [9]) | {'maxParallelism': 16},
+                        vertex('b', 9, [9]) | {'maxParallelism': second}]
+            record = archive(vertices, [('Source: files', name, 'HASH[x]') for name in 'ab'])
+            self.assertEqual('output: 1}' in self.imported(record)[0], is_separate)
+
     def test_an_example_path_gives_the_size_of_a_split_and_is_not_stored(self):
         # Flink's serializer wrote 76, 79 and 81 bytes for the URIs, without the hosts of a block.
         for path, size in (('file:///tmp/a.csv', 76), ('/tmp/a.csv', 76),

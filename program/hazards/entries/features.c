@@ -297,7 +297,7 @@ static const struct hazard shared_output = {
     .cost = HAZARD_FIXED_PARALLELISM_COST,
     .caveat = "In a scenario, consumers share an output unless their producer has "
               "separate-outputs, or their inputs have different numbers in output. Stages that "
-              "use different keys need one of the two.",
+              "differ in their keys or their maximum parallelism need one of the two.",
     .side_effects = HAZARD_FIXED_PARALLELISM_EFFECTS,
     .has_policy = true,
     .applies = shared_output_applies,

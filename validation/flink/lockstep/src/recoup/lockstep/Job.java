@@ -104,25 +104,47 @@ final class Job {
 
     /** The maximum parallelism that the job sets for a stage, or Flink's value for none. */
     int maxParallelism(int stage) {
-        int capacity = stage(stage).index("capacity");
-        boolean isRaised = stage(stage).flag("auto") && capacity > config.get(
-                BatchExecutionOptions.ADAPTIVE_AUTO_PARALLELISM_MAX_PARALLELISM);
         // Flink rejects an output whose consumers differ in their maximum.
-        return IntStream.concat(IntStream.of(stage),
-                        IntStream.range(0, size()).filter(other -> sharesOutput(stage, other)))
+        int[] sharing = IntStream.concat(IntStream.of(stage),
+                IntStream.range(0, size()).filter(other -> sharesOutput(stage, other))).toArray();
+        int raised = IntStream.of(sharing).filter(each -> stage(each).flag("auto"))
+                .map(each -> stage(each).index("capacity"))
+                .filter(capacity -> capacity > clusterMaxParallelism()).max()
+                .orElse(JobVertex.MAX_PARALLELISM_DEFAULT);
+        return IntStream.of(sharing)
                 .flatMap(each -> inputs(each).stream().mapToInt(in -> in.index("forward-max")))
-                .filter(max -> max > 0).findFirst()
-                .orElse(isRaised ? capacity : JobVertex.MAX_PARALLELISM_DEFAULT);
+                .filter(max -> max > 0).findFirst().orElse(raised);
+    }
+
+    private int clusterMaxParallelism() {
+        return config.get(BatchExecutionOptions.ADAPTIVE_AUTO_PARALLELISM_MAX_PARALLELISM);
     }
 
     /**
-     * The same, unless it only repeats the cluster's maximum. In a StreamGraph, a stated maximum
-     * spreads to a forward producer, which then no longer shares its input with other stages.
+     * The maximum for a StreamGraph, where it spreads over forward edges. Consumers with different
+     * maxima share no output, so it must spread to those that share one too.
      */
     int ownMaxParallelism(int stage) {
-        int max = maxParallelism(stage);
-        return max == config.get(BatchExecutionOptions.ADAPTIVE_AUTO_PARALLELISM_MAX_PARALLELISM)
-                ? JobVertex.MAX_PARALLELISM_DEFAULT : max;
+        List<Integer> tied = new ArrayList<>(List.of(stage));
+        for (int i = 0; i < tied.size(); i++) {
+            for (int other = 0; other < size(); other++) {
+                if (!tied.contains(other) && isTied(tied.get(i), other)) {
+                    tied.add(other);
+                }
+            }
+        }
+        return tied.stream().mapToInt(this::maxParallelism)
+                .filter(max -> max != clusterMaxParallelism()).max()
+                .orElse(JobVertex.MAX_PARALLELISM_DEFAULT);
+    }
+
+    private boolean isTied(int stage, int other) {
+        return sharesOutput(stage, other) || forwards(stage, other) || forwards(other, stage);
+    }
+
+    private boolean forwards(int producer, int consumer) {
+        return inputs(consumer).stream()
+                .anyMatch(input -> input.index("from") == producer && input.flag("forward-max"));
     }
 
     private boolean sharesOutput(int stage, int other) {
