@@ -104,6 +104,18 @@ static void reject_committer(struct scenario_loader *loader, const struct scenar
             : "commits: true");
 }
 
+static const struct scenario_node *with_pointwise_exchange(struct scenario_loader *loader,
+                                                           const struct scenario_node *map,
+                                                           const struct scenario_note *note)
+{
+    struct scenario_node *fed = scenario_node_copy(loader, map, NULL, NULL);
+    struct scenario_node *exchange =
+        scenario_node_default(loader, "pointwise", SCENARIO_DEFAULT, note);
+    exchange->key = "exchange";
+    scenario_node_append(fed, exchange);
+    return fed;
+}
+
 // Flink feeds a committer pointwise from its writer, so both have the same parallelism. Returns the
 // input `map` with that exchange if the stage is a committer and the map has none.
 static const struct scenario_node *feed_committer(struct scenario_loader *loader,
@@ -139,20 +151,47 @@ static const struct scenario_node *feed_committer(struct scenario_loader *loader
         return map;
     }
     // A single subtask reads all writers with either exchange.
-    if (stage->parallelism == 1) {
-        return map;
+    return stage->parallelism == 1 ? map : with_pointwise_exchange(loader, map, &note);
+}
+
+// Returns the only input `map` of a forward stage with a pointwise exchange, unless it states one.
+static const struct scenario_node *feed_forward(struct scenario_loader *loader,
+                                                const struct scenario_node *map,
+                                                const struct model_stage *stage)
+{
+    static const struct scenario_note note = {.source = "a forward edge is pointwise"};
+    const bool is_stated = scenario_node_find(map, "exchange") != NULL ||
+                           scenario_node_find(map, "also-pointwise") != NULL;
+    return stage->is_forward && stage->is_auto && !is_stated
+               ? with_pointwise_exchange(loader, map, &note)
+               : map;
+}
+
+// Otherwise the stage would have no forward edge, and no run would lose that edge's rows.
+static void require_forward_input(struct scenario_loader *loader, const struct scenario_node *list,
+                                  const struct model_stage *stage)
+{
+    bool has_pointwise = false;
+    bool has_default = false;
+    for (uint32_t k = 0; k < stage->n_inputs; k++) {
+        has_pointwise |=
+            stage->inputs[k].exchange == RECOUP_POINTWISE || stage->inputs[k].is_also_pointwise;
     }
-    struct scenario_node *fed = scenario_node_copy(loader, map, NULL, NULL);
-    struct scenario_node *exchange =
-        scenario_node_default(loader, "pointwise", SCENARIO_DEFAULT, &note);
-    exchange->key = "exchange";
-    scenario_node_append(fed, exchange);
-    return fed;
+    for (const struct scenario_node *item = list->first; item != NULL; item = item->next) {
+        has_default |=
+            item->kind != SCENARIO_NODE_MAP || scenario_node_find(item, "exchange") == NULL;
+    }
+    if (loader->errors_total == 0 && has_default && !has_pointwise) {
+        scenario_error(loader, list->place,
+                       "'%s' has 'forward', but none of its inputs is pointwise; write its "
+                       "forward input as {from: STAGE, exchange: pointwise}",
+                       stage->name);
+    }
 }
 
 static void bind_input(struct scenario_loader *loader, const struct names *names,
                        const struct scenario_node *item, const char *path, uint32_t self,
-                       uint32_t count, struct model_input *inputs, uint32_t *n)
+                       uint32_t count, bool is_only, struct model_input *inputs, uint32_t *n)
 {
     char part[24];
     (void)snprintf(part, sizeof(part), "inputs.%" PRIu32, *n);
@@ -171,6 +210,9 @@ static void bind_input(struct scenario_loader *loader, const struct names *names
         return;
     }
     item = feed_committer(loader, names, item, &names->stages[self]);
+    if (is_only) {
+        item = feed_forward(loader, item, &names->stages[self]);
+    }
     item_path = scenario_copy_text(&loader->memory, item_path);
     scenario_bind_section(loader, SCENARIO_SECTION_INPUT, item, item_path, &inputs[*n]);
     const struct scenario_node *from = scenario_node_find(item, "from");
@@ -199,9 +241,13 @@ static void bind_inputs(struct scenario_loader *loader, const struct names *name
     struct model_input *inputs =
         scenario_allocate_array(&loader->memory, list->count + 1, sizeof(*inputs));
     for (const struct scenario_node *item = list->first; item != NULL; item = item->next) {
-        bind_input(loader, names, item, path, self, count, inputs, &stage->n_inputs);
+        bind_input(loader, names, item, path, self, count, list->count == 1, inputs,
+                   &stage->n_inputs);
     }
     stage->inputs = inputs;
+    if (stage->is_forward && stage->is_auto) {
+        require_forward_input(loader, list, stage);
+    }
 }
 
 // --- source and coordinator ----------------------------------------------------------------------

@@ -196,13 +196,14 @@ static const struct scenario_option rows[] = {
     {SCENARIO_SECTION_STAGE, "forward", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
      MODEL(stage, is_forward), NONE,
      "Whether a stage with parallelism auto has a forward input. It is then decided together with "
-     "its producer and can start before the producer has finished. Needs recorded-parallelism.",
+     "its producer and can start before the producer has finished. Needs recorded-parallelism. Of "
+     "several inputs, the forward one needs the exchange pointwise.",
      NULL},
     {SCENARIO_SECTION_STAGE, "max-parallelism", SCENARIO_COUNT32, NULL, 1, RECOUP_PARALLELISM_MAX,
      NULL, 0, MODEL(stage, max_parallelism), NONE,
      "Maximum parallelism of a forward stage. It decides whether a recovery loses rows "
-     "(FORWARD-EDGE), and which inputs the stage shares (SHARED-OUTPUT). The default is the "
-     "configured maximum, or 128 if recorded-parallelism exceeds that.",
+     "(FORWARD-EDGE). The default is the configured maximum, or 128 if recorded-parallelism "
+     "exceeds that.",
      NULL},
     {SCENARIO_SECTION_STAGE, "duration", SCENARIO_LAW, NULL, 0, 0, NULL, SCENARIO_REQUIRED,
      MODEL(stage, duration), NONE, "Duration of one attempt, without deployment.", NULL},
@@ -289,8 +290,9 @@ static const struct scenario_option rows[] = {
      "Name of the producing stage.", NULL},
     {SCENARIO_SECTION_INPUT, "exchange", SCENARIO_CHOICE, "pointwise|all-to-all", 0, 0,
      "all-to-all", 0, MODEL(input, exchange), NONE,
-     "Whether a consumer reads only its share of the producers, or all. A committer with several "
-     "subtasks has the default pointwise; all-to-all stands for enableCompact.",
+     "Whether a consumer reads only its share of the producers, or all. The default is pointwise "
+     "for the only input of a forward stage, and for a committer with several subtasks. For a "
+     "committer, all-to-all stands for enableCompact.",
      NULL},
     {SCENARIO_SECTION_INPUT, "also-pointwise", SCENARIO_BOOLEAN, NULL, 0, 0, NULL, 0,
      MODEL(input, is_also_pointwise), NONE,
@@ -301,7 +303,7 @@ static const struct scenario_option rows[] = {
      MODEL(input, output), NONE,
      "Which output of the producer it reads; 0 if omitted. Consumers share an output if this "
      "number, their exchange and their parallelism are equal. Use different numbers for different "
-     "keys, partitioners or side outputs.",
+     "keys, partitioners, side outputs or maximum parallelisms.",
      NULL},
 
     {SCENARIO_SECTION_SOURCE, "connector", SCENARIO_SPECIAL, "a name from `recoup list connectors`",

@@ -39,6 +39,16 @@ class ForwardEdge(Features):
         self.assertEqual(self.ending('forward'), self.LOST)
         self.assertEqual(self.ending('forward', 'job.stages.commit.commits=false'), self.LOST)
 
+    def test_the_only_input_of_a_forward_stage_is_its_forward_edge(self):
+        stage = 'job.stages.commit.commits=false', 'job.stages.commit.forward=true'
+        for inputs, ending in (('[write]', self.LOST), ('[{from: write}]', self.LOST),
+                               ('[{from: write, exchange: all-to-all}]', RIGHT)):
+            self.assertEqual(self.ending('forward', *stage, f'job.stages.commit.inputs={inputs}'),
+                             ending, inputs)
+        done = self.user.run('run', 'forward.yaml', *(f'--set={each}' for each in stage),
+                             '--set=job.stages.commit.inputs=[write, read]', codes=(2,))
+        self.assertIn('none of its inputs is pointwise', unwrapped(done.stderr))
+
     def test_the_controls_keep_all_rows(self):
         for change in (NO_RECOVERY, f'{AUTO}.enabled=false', f'{AUTO}.max-parallelism=4',
                        'job.stages.commit.max-parallelism=4', 'profile=flink-2.0',
